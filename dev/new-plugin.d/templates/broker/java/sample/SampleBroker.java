@@ -32,7 +32,7 @@ public final class SampleBroker implements Broker {
      * and {@code deadLetters}.
      */
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         throw unwritten("subscribe");
     }
 

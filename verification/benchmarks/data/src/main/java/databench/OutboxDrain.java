@@ -51,7 +51,7 @@ final class OutboxDrain implements Broker {
     }
 
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         throw new UnsupportedOperationException("this broker only counts");
     }
 

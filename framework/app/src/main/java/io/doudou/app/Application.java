@@ -677,12 +677,12 @@ public final class Application implements AutoCloseable, ServiceClients {
 
         @Override
         public List<Figure> figures() {
-            var all = new ArrayList<>(resources.figures());
-            all.addAll(jobs.figures());
-            all.addAll(admission.figures());
-            all.addAll(shedding.figures());
-            all.addAll(subscriptions.figures());
-            return all;
+            var all = new ArrayList<>(resources.metrics());
+            all.addAll(jobs.metrics());
+            all.addAll(admission.metrics());
+            all.addAll(shedding.metrics());
+            all.addAll(subscriptions.metrics());
+            return Figure.listOf(all);
         }
 
         @Override

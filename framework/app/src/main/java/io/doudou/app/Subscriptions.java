@@ -4,7 +4,7 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.SubscriptionStatus;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.http.Surface.Subscribed;
 import io.doudou.task.WorkerStatus;
 
@@ -66,23 +66,23 @@ final class Subscriptions {
         return failing;
     }
 
-    List<Figure> figures() {
-        var figures = new ArrayList<Figure>();
-        figures.addAll(
+    List<Metric> metrics() {
+        var metrics = new ArrayList<Metric>();
+        metrics.addAll(
                 counters(
                         "doudou_event_failures_total",
                         "Attempts to handle an event that failed.",
                         SubscriptionStatus::failedAttempts));
-        figures.addAll(
+        metrics.addAll(
                 counters(
                         "doudou_event_dead_letters_total",
                         "Events that became dead letters.",
                         SubscriptionStatus::deadLetters));
-        return figures;
+        return metrics;
     }
 
     /** Subscriptions with the same topic and queue are counted together. */
-    private List<Figure> counters(
+    private List<Metric> counters(
             String name, String help, ToLongFunction<SubscriptionStatus> count) {
         var sums = new LinkedHashMap<Map<String, String>, Long>();
         for (var each : open) {
@@ -90,12 +90,11 @@ final class Subscriptions {
                     Map.of("topic", each.subscription().topic(), "queue", each.queue().orElse(""));
             sums.merge(labels, count.applyAsLong(each.subscription().status()), Long::sum);
         }
-        var figures = new ArrayList<Figure>();
+        var metrics = new ArrayList<Metric>();
         sums.forEach(
                 (labels, sum) ->
-                        figures.add(
-                                new Figure(name, help, Figure.Kind.COUNTER, labels, (double) sum)));
-        return figures;
+                        metrics.add(Metric.counter(name, help, 0).labelled(labels, (double) sum)));
+        return metrics;
     }
 
     /**

@@ -40,17 +40,18 @@ record TracedBroker(Tracing tracing, String name, Broker broker) implements Brok
     }
 
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         var own =
                 tracing instanceof NodeRecorder recorder
                         ? new TracedBroker(
-                                recorder.deliveries(topic, terms.queue(), receiver), name, broker)
+                                recorder.deliveries(topic, options.queue(), receiver), name, broker)
                         : this;
         return broker.subscribe(
                 topic,
                 delivery ->
-                        own.deliver(new Tracing.Delivered(name, delivery, terms.queue()), receiver),
-                terms);
+                        own.deliver(
+                                new Tracing.Delivered(name, delivery, options.queue()), receiver),
+                options);
     }
 
     private void deliver(Tracing.Delivered work, Receiver receiver) throws Exception {

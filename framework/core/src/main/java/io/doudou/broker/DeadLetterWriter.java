@@ -28,7 +28,7 @@ final class DeadLetterWriter implements AutoCloseable {
 
     private final Courier.Office office;
     private final String topic;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final DeadLetterStore store;
     private final FailureLog log;
     private final Worker check;
@@ -38,12 +38,12 @@ final class DeadLetterWriter implements AutoCloseable {
     DeadLetterWriter(
             Courier.Office office,
             String topic,
-            Terms terms,
+            SubscriptionOptions options,
             DeadLetterStore store,
             FailureLog log) {
         this.office = office;
         this.topic = topic;
-        this.terms = terms;
+        this.options = options;
         this.store = store;
         this.log = log;
         this.check = new Workers(office.ticker()).create("dead-letters-" + topic, this::checkAgain);
@@ -106,7 +106,7 @@ final class DeadLetterWriter implements AutoCloseable {
     /** The added headers may exceed a limit that the message itself is within. */
     private Message add(Delivery last, String reason) {
         try {
-            var letter = DeadLetter.of(last, terms.queue(), reason, office.ticker().now());
+            var letter = DeadLetter.of(last, options.queue(), reason, office.ticker().now());
             store.add(letter);
             return letter;
         } catch (IllegalArgumentException tooLarge) {

@@ -36,7 +36,8 @@ public interface DirectDelivery {
     record Member(String id, String topic, Optional<String> queue, int concurrency) {}
 
     /**
-     * The earlier attempts of a message, from which the subscription's {@link Terms} decide.
+     * The earlier attempts of a message, from which the subscription's {@link SubscriptionOptions}
+     * decide.
      *
      * @param id is unique to this attempt, and the same when the sender repeats it
      * @param failed the number of failed attempts

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * Delivers the messages of one subscription by its {@link Terms}, for broker implementations:
- * retries, timeouts, several messages at a time, dead letters and their replay. The broker passes
- * messages in, and acknowledges those that are {@link Result#DONE}. Thread-safe.
+ * Delivers the messages of one subscription by its {@link SubscriptionOptions}, for broker
+ * implementations: retries, timeouts, several messages at a time, dead letters and their replay.
+ * The broker passes messages in, and acknowledges those that are {@link Result#DONE}. Thread-safe.
  *
  * <pre>{@code
  * dispatcher.submit(message, result -> {
@@ -26,7 +26,7 @@ import java.util.function.Consumer;
 public final class Dispatcher implements AutoCloseable {
 
     private final String topic;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final Ticker ticker;
     private final FailureLog log;
     private final AttemptPool pool;
@@ -57,47 +57,57 @@ public final class Dispatcher implements AutoCloseable {
             Courier.Office office,
             String topic,
             Receiver receiver,
-            Terms terms,
+            SubscriptionOptions options,
             DeadLetterStore store) {
         var clock = office.ticker();
-        var failures = new FailureLog(topic, terms, clock);
-        var policy = new RetryPolicy(terms, clock, office.random());
+        var failures = new FailureLog(topic, options, clock);
+        var policy = new RetryPolicy(options, clock, office.random());
         this.topic = topic;
-        this.terms = terms;
+        this.options = options;
         this.ticker = clock;
         this.log = failures;
         this.pool =
                 new AttemptPool(
-                        terms.concurrency(),
+                        options.concurrency(),
                         () ->
                                 new Attempts(
                                         topic,
                                         receiver,
-                                        terms.timeLimit(),
+                                        options.timeLimit(),
                                         policy,
                                         failures,
                                         clock));
-        this.lanes = new KeyLanes(topic, terms, this::deliver);
-        this.writer = new DeadLetterWriter(office, topic, terms, store, failures);
-        var isShared = terms.deadLetterName().isPresent();
+        this.lanes = new KeyLanes(topic, options, this::deliver);
+        this.writer = new DeadLetterWriter(office, topic, options, store, failures);
+        var isShared = options.deadLetterName().isPresent();
         this.deadLetters =
                 new DeadLetters(
-                        isShared ? new SharedStore(store, topic, terms.queue()) : store,
+                        isShared ? new SharedStore(store, topic, options.queue()) : store,
                         this::replay);
         writer.prepare();
     }
 
+    /** The same, for plugins that were compiled against this signature. */
+    public Dispatcher(
+            Courier.Office office,
+            String topic,
+            Receiver receiver,
+            Terms options,
+            DeadLetterStore store) {
+        this(office, topic, receiver, (SubscriptionOptions) options, store);
+    }
+
     /**
-     * Delivers a message in order with the others of its key. With a {@linkplain Terms#concurrency
-     * concurrency} of one, this does all the work before it returns. Otherwise it only waits for
-     * room, and {@code done} runs on another thread, before the next message of the key begins.
-     * After one result that is not {@code DONE}, the other threads return all messages of that key
-     * until {@link #resume} or {@link #recall}.
+     * Delivers a message in order with the others of its key. With a {@linkplain
+     * SubscriptionOptions#concurrency concurrency} of one, this does all the work before it
+     * returns. Otherwise it only waits for room, and {@code done} runs on another thread, before
+     * the next message of the key begins. After one result that is not {@code DONE}, the other
+     * threads return all messages of that key until {@link #resume} or {@link #recall}.
      *
      * @param done is called exactly once, unless this method throws
      */
     public void submit(Message message, Consumer<Result> done) throws InterruptedException {
-        if (terms.concurrency() == 1) {
+        if (options.concurrency() == 1) {
             done.accept(deliver(message));
         } else {
             lanes.submit(message, done);
@@ -228,12 +238,12 @@ public final class Dispatcher implements AutoCloseable {
     }
 
     /**
-     * Stops accepting messages. Waits up to {@link Terms#drain()} for the running attempts, then
-     * interrupts them. When the receiver itself calls this, it returns at once.
+     * Stops accepting messages. Waits up to {@link SubscriptionOptions#drain()} for the running
+     * attempts, then interrupts them. When the receiver itself calls this, it returns at once.
      */
     @Override
     public void close() {
-        close(terms.drain());
+        close(options.drain());
     }
 
     /** Like {@link #close()}, but waits at most {@code grace}. */

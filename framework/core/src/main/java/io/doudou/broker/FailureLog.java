@@ -36,8 +36,8 @@ final class FailureLog {
 
     private record Trouble(Instant since, String reason) {}
 
-    FailureLog(String topic, Terms terms, Ticker ticker) {
-        this.subject = topic + terms.queue().map(name -> " in the queue " + name).orElse("");
+    FailureLog(String topic, SubscriptionOptions options, Ticker ticker) {
+        this.subject = topic + options.queue().map(name -> " in the queue " + name).orElse("");
         this.ticker = ticker;
     }
 

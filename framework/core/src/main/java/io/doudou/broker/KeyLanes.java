@@ -37,10 +37,10 @@ final class KeyLanes {
 
     private record Job(Message message, Consumer<Result> done) {}
 
-    KeyLanes(String topic, Terms terms, Function<Message, Result> delivery) {
+    KeyLanes(String topic, SubscriptionOptions options, Function<Message, Result> delivery) {
         this.topic = topic;
-        this.lanesMax = terms.concurrency();
-        this.waitingMax = terms.waitingMax();
+        this.lanesMax = options.concurrency();
+        this.waitingMax = options.waitingMax();
         this.delivery = delivery;
     }
 

@@ -108,25 +108,25 @@ final class MemoryBroker implements Broker {
     }
 
     @Override
-    public synchronized Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+    public synchronized Subscription subscribe(String topic, Receiver receiver, Terms options) {
         requireOpen();
         Broker.requireTopic(topic);
-        var messageQueue = messageQueue(topic, terms);
-        var subscription = new MemorySubscription(this, topic, receiver, terms, messageQueue);
+        var messageQueue = messageQueue(topic, options);
+        var subscription = new MemorySubscription(this, topic, receiver, options, messageQueue);
         subscriptions.add(subscription);
         subscription.start();
         return subscription;
     }
 
     /** The queue that a subscription joins; a new one unless the topic has one of that name. */
-    private MessageQueue messageQueue(String topic, Terms terms) {
+    private MessageQueue messageQueue(String topic, SubscriptionOptions options) {
         var all = new ArrayList<>(topics.getOrDefault(topic, List.of()));
         for (var messageQueue : all) {
-            if (messageQueue.matches(terms)) {
+            if (messageQueue.matches(options)) {
                 return messageQueue;
             }
         }
-        all.add(new MessageQueue(terms, budget, office.ticker()));
+        all.add(new MessageQueue(options, budget, office.ticker()));
         topics.put(topic, List.copyOf(all));
         return all.getLast();
     }

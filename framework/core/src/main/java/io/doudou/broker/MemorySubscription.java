@@ -19,7 +19,7 @@ final class MemorySubscription implements Subscription {
     private final String id;
     private final MemoryBroker broker;
     private final String topic;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final MessageQueue messageQueue;
     private final Dispatcher dispatcher;
     private final Worker worker;
@@ -30,15 +30,16 @@ final class MemorySubscription implements Subscription {
             MemoryBroker broker,
             String topic,
             Receiver receiver,
-            Terms terms,
+            SubscriptionOptions options,
             MessageQueue messageQueue) {
         this.id = broker.nextId();
         this.broker = broker;
         this.topic = topic;
-        this.terms = terms;
+        this.options = options;
         this.messageQueue = messageQueue;
         this.dispatcher =
-                new Dispatcher(broker.office(), topic, receiver, terms, messageQueue.deadLetters());
+                new Dispatcher(
+                        broker.office(), topic, receiver, options, messageQueue.deadLetters());
         this.worker =
                 broker.background()
                         .create("memory-subscription-" + topic, this::work)
@@ -51,7 +52,7 @@ final class MemorySubscription implements Subscription {
     }
 
     DirectDelivery.Member member() {
-        return new DirectDelivery.Member(id, topic, terms.queue(), terms.concurrency());
+        return new DirectDelivery.Member(id, topic, options.queue(), options.concurrency());
     }
 
     Dispatcher dispatcher() {
@@ -131,7 +132,7 @@ final class MemorySubscription implements Subscription {
 
     /** Lets the last member process the queued messages, up to the drain timeout. */
     private void awaitDrained() {
-        try (var _ = Alarm.after(terms.drain(), broker.office().ticker(), this::abandon)) {
+        try (var _ = Alarm.after(options.drain(), broker.office().ticker(), this::abandon)) {
             drained.await();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

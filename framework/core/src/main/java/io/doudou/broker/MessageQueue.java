@@ -44,16 +44,16 @@ final class MessageQueue {
     /**
      * @param budget for the messages of all queues
      */
-    MessageQueue(Terms terms, MessageBudget budget, Ticker ticker) {
-        this.queue = terms.queue();
-        this.waitingMax = terms.waitingMax();
+    MessageQueue(SubscriptionOptions options, MessageBudget budget, Ticker ticker) {
+        this.queue = options.queue();
+        this.waitingMax = options.waitingMax();
         this.budget = budget;
         this.ticker = ticker;
     }
 
-    /** Whether a subscription with these terms is a member of the same queue. */
-    boolean matches(Terms terms) {
-        return queue.isPresent() && queue.equals(terms.queue());
+    /** Whether a subscription with these options is a member of the same queue. */
+    boolean matches(SubscriptionOptions options) {
+        return queue.isPresent() && queue.equals(options.queue());
     }
 
     DeadLetterStore deadLetters() {

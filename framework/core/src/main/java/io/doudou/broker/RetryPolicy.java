@@ -2,8 +2,8 @@ package io.doudou.broker;
 
 import io.doudou.fault.Malformed;
 import io.doudou.time.Ticker;
-
 import io.doudou.time.pace.Backoff;
+
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
@@ -24,10 +24,10 @@ final class RetryPolicy {
     /** For this long after a dead letter, the same failure of another message is an outage. */
     private static final Duration RECENTLY = Duration.ofMinutes(1);
 
-    /** The shortest back-off after the attempts that the terms count. */
+    /** The shortest back-off after the attempts that the options count. */
     private static final Duration LATE_BACKOFF_MIN = Duration.ofSeconds(1);
 
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final Ticker ticker;
     private final RandomGenerator random;
 
@@ -36,8 +36,8 @@ final class RetryPolicy {
 
     private record GivenUp(String failure, long nanos) {}
 
-    RetryPolicy(Terms terms, Ticker ticker, RandomGenerator random) {
-        this.terms = terms;
+    RetryPolicy(SubscriptionOptions options, Ticker ticker, RandomGenerator random) {
+        this.options = options;
         this.ticker = ticker;
         this.random = random;
     }
@@ -62,9 +62,9 @@ final class RetryPolicy {
         var isOutage = hasSeenOutage || isRepeated(failure, beginNanos);
         var elapsed = Duration.ofNanos(now - beginNanos);
         var isPatient =
-                elapsed.compareTo(terms.outageMax()) < 0
+                elapsed.compareTo(options.outageMax()) < 0
                         && (isOutage || elapsed.compareTo(DOUBT) < 0);
-        if (attempt < terms.attemptsMax() || isPatient) {
+        if (attempt < options.attemptsMax() || isPatient) {
             return true;
         }
         last = new GivenUp(failure.toString(), now);
@@ -80,8 +80,8 @@ final class RetryPolicy {
 
     /** Exponential back-off, half of which is jitter. */
     Duration backoff(int failed) {
-        var pause = new Backoff(terms.backoff(), terms.backoffMax()).after(failed);
-var isTooShort = failed >= terms.attemptsMax() && pause.compareTo(LATE_BACKOFF_MIN) < 0;
-return Backoff.jittered(isTooShort ? LATE_BACKOFF_MIN : pause, random);
+        var pause = new Backoff(options.backoff(), options.backoffMax()).after(failed);
+        var isTooShort = failed >= options.attemptsMax() && pause.compareTo(LATE_BACKOFF_MIN) < 0;
+        return Backoff.jittered(isTooShort ? LATE_BACKOFF_MIN : pause, random);
     }
 }

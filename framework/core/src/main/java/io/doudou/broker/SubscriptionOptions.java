@@ -4,10 +4,11 @@ import io.doudou.api.Api;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Optional;
 
 /**
  * The delivery settings of a subscription: queue, retries, timeouts and limits. Immutable; each
- * method returns a changed copy.
+ * method that sets a value returns a changed copy.
  *
  * <pre>{@code
  * SubscriptionOptions.queue("billing").concurrency(8).timeLimit(Duration.ofSeconds(10))
@@ -27,9 +28,9 @@ public sealed interface SubscriptionOptions permits Terms {
     }
 
     /**
-     * Like {@link #queue}, but the name is used in the broker's system as it is, without the topic
-     * in it: that of a consumer group in Kafka, or of a queue in RabbitMQ. Use it to continue where
-     * another program stopped.
+     * Like {@link #queue(String)}, but the name is used in the broker's system as it is, without
+     * the topic in it: that of a consumer group in Kafka, or of a queue in RabbitMQ. Use it to
+     * continue where another program stopped.
      */
     static SubscriptionOptions exactQueue(String name) {
         return Terms.exactQueue(name);
@@ -80,4 +81,43 @@ public sealed interface SubscriptionOptions permits Terms {
      * topic in Kafka or a queue in RabbitMQ, instead of a name that is derived from the queue's.
      */
     SubscriptionOptions deadLetters(String name);
+
+    /** The group whose members share the messages; if empty, this subscription gets all. */
+    Optional<String> queue();
+
+    /** Whether the queue was named with {@link #exactQueue}. */
+    boolean isExactName();
+
+    /** The attempts before a message is a dead letter, unless {@link #outage} allows more. */
+    int attemptsMax();
+
+    /** The value of {@link #outage}. */
+    Duration outageMax();
+
+    /** The delay before the first retry, doubled for each further one; half is jitter. */
+    Duration backoff();
+
+    /** The maximum delay between attempts. */
+    Duration backoffMax();
+
+    /** The timeout of one attempt, after which the receiver is interrupted. */
+    Duration timeLimit();
+
+    /**
+     * How many messages may be buffered; further ones wait at the broker, or their publishers
+     * block. An in-memory queue uses the value of its first member.
+     */
+    int waitingMax();
+
+    /** How long closing waits for pending messages. */
+    Duration drain();
+
+    /** How many messages the receiver gets at a time. */
+    int concurrency();
+
+    /** The value of {@link #from}. */
+    Optional<Instant> start();
+
+    /** The value of {@link #deadLetters}. */
+    Optional<String> deadLetterName();
 }

@@ -8,22 +8,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
- * The values of {@link SubscriptionOptions}, as a broker reads them. Immutable.
- *
- * @param queue the group whose members share the messages; if empty, this subscription gets all
- * @param attemptsMax how often a message is delivered before it becomes a dead letter, unless
- *     {@code outageMax} gives it longer
- * @param backoff the delay before the first retry, doubled for each further one; half is jitter
- * @param backoffMax the maximum delay between attempts
- * @param timeLimit the timeout of one attempt, after which the receiver is interrupted
- * @param waitingMax how many messages may be buffered; further ones wait at the broker, or their
- *     publishers block. An in-memory queue uses the value of its first member
- * @param drain how long closing waits for pending messages
- * @param outageMax see {@link #outage}
- * @param concurrency see {@link #concurrency(int)}
- * @param start see {@link #from}
- * @param isExactName see {@link #exactQueue}
- * @param deadLetterName see {@link #deadLetters}
+ * The implementation of {@link SubscriptionOptions}, which some released signatures name, such as
+ * the method that brokers implement. Elsewhere write {@code SubscriptionOptions}.
  */
 @Spi
 public record Terms(

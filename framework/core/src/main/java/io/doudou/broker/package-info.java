@@ -2,9 +2,9 @@
  * Publish and subscribe: the contract of all brokers, its in-memory implementation, and the parts
  * that all implementations share.
  *
- * <p>{@link io.doudou.broker.Broker} is the contract, {@link io.doudou.broker.Terms} are the
- * delivery terms of a subscription, and a {@link io.doudou.broker.Dispatcher} applies them. Begin
- * with {@code Broker}.
+ * <p>{@link io.doudou.broker.Broker} is the contract, {@link io.doudou.broker.SubscriptionOptions}
+ * are the delivery options of a subscription, and a {@link io.doudou.broker.Dispatcher} applies
+ * them. Begin with {@code Broker}.
  */
 @NullMarked
 package io.doudou.broker;

@@ -2,10 +2,12 @@ package io.doudou.figure;
 
 import io.doudou.api.Spi;
 
+import java.util.List;
 import java.util.Map;
 
 /**
- * The values of a {@link Metric}, as registries report and management extensions read them.
+ * The implementation of {@link Metric}, which some released signatures name. Elsewhere write {@code
+ * Metric}.
  *
  * @param name as in Prometheus: {@code doudou_gossip_members}, with the unit last
  * @param help one sentence that explains it
@@ -34,6 +36,21 @@ public record Figure(String name, String help, Kind kind, Map<String, String> la
     @Override
     public Figure labelled(String label, String labelValue, double number) {
         return new Figure(name, help, kind, Map.of(label, labelValue), number);
+    }
+
+    @Override
+    public Figure labelled(Map<String, String> all, double number) {
+        return new Figure(name, help, kind, all, number);
+    }
+
+    @Override
+    public boolean isCounter() {
+        return kind == Kind.COUNTER;
+    }
+
+    /** Returns the same metrics, for a method that must return this type. */
+    public static List<Figure> listOf(List<Metric> metrics) {
+        return metrics.stream().map(Figure.class::cast).toList();
     }
 
     /** The type of a metric. */

@@ -29,6 +29,12 @@ public sealed interface Metric permits Figure {
     /** Returns a copy with this value, and with this label in place of any earlier ones. */
     Metric labelled(String label, String labelValue, double number);
 
+    /** Returns a copy with this value, and with these labels in place of any earlier ones. */
+    Metric labelled(Map<String, String> all, double number);
+
+    /** Whether it is a counter, and not a gauge. */
+    boolean isCounter();
+
     /** The name as in Prometheus, with the unit last: {@code shop_upload_bytes}. */
     String name();
 

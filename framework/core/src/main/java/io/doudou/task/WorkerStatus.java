@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.toList;
 
 import io.doudou.api.Spi;
 import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -31,18 +32,18 @@ public record WorkerStatus(
 
     private static final String LABEL = "worker";
 
-    private static final Figure RUNNING =
-            Figure.gauge("doudou_workers_running", "Running background workers.", 0);
+    private static final Metric RUNNING =
+            Metric.gauge("doudou_workers_running", "Running background workers.", 0);
 
-    private static final Figure FAILING =
-            Figure.gauge(
+    private static final Metric FAILING =
+            Metric.gauge(
                     "doudou_worker_failing_since_seconds",
                     "Unix time since which a background worker has been failing; 0 if it is"
                             + " healthy.",
                     0);
 
-    private static final Figure RESTARTS =
-            Figure.counter(
+    private static final Metric RESTARTS =
+            Metric.counter(
                     "doudou_worker_restarts_total",
                     "Unexpected failures of a background worker.",
                     0);
@@ -51,11 +52,11 @@ public record WorkerStatus(
     public static List<Figure> figures(List<WorkerStatus> statuses) {
         var byName =
                 statuses.stream().collect(groupingBy(WorkerStatus::name, TreeMap::new, toList()));
-        var figures = new ArrayList<Figure>();
-        byName.forEach((name, same) -> figures.add(RUNNING.labelled(LABEL, name, running(same))));
-        byName.forEach((name, same) -> figures.add(FAILING.labelled(LABEL, name, since(same))));
-        byName.forEach((name, same) -> figures.add(RESTARTS.labelled(LABEL, name, restarts(same))));
-        return figures;
+        var metrics = new ArrayList<Metric>();
+        byName.forEach((name, same) -> metrics.add(RUNNING.labelled(LABEL, name, running(same))));
+        byName.forEach((name, same) -> metrics.add(FAILING.labelled(LABEL, name, since(same))));
+        byName.forEach((name, same) -> metrics.add(RESTARTS.labelled(LABEL, name, restarts(same))));
+        return Figure.listOf(metrics);
     }
 
     private static double running(List<WorkerStatus> same) {

@@ -19,7 +19,7 @@ class MessageQueueTest {
     private final Object last = new Object();
 
     private static MessageQueue messageQueue(MessageBudget budget) {
-        return new MessageQueue(Terms.queue("readers"), budget, Ticker.system());
+        return new MessageQueue(SubscriptionOptions.queue("readers"), budget, Ticker.system());
     }
 
     @Test

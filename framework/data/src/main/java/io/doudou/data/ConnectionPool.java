@@ -6,7 +6,7 @@ import com.zaxxer.hikari.SQLExceptionOverride;
 import com.zaxxer.hikari.pool.HikariPool;
 import com.zaxxer.hikari.pool.ProxyConnection;
 
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -139,7 +139,7 @@ final class ConnectionPool implements AutoCloseable {
         pool.softEvictConnections();
     }
 
-    List<Figure> figures(String database) {
+    List<Metric> metrics(String database) {
         return new PoolMetrics(database).of(pool);
     }
 

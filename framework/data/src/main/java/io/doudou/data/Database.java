@@ -421,7 +421,7 @@ public final class Database implements Resource {
     @Override
     @SuppressWarnings("deprecation") // Earlier programs call it; metrics() returns the same.
     public List<Figure> figures() {
-        return pool.figures(name);
+        return Figure.listOf(pool.metrics(name));
     }
 
     private void ping() throws SQLException {

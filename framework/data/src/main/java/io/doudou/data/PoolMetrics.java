@@ -2,8 +2,7 @@ package io.doudou.data;
 
 import com.zaxxer.hikari.HikariPoolMXBean;
 
-import io.doudou.figure.Figure;
-import io.doudou.figure.Figure.Kind;
+import io.doudou.figure.Metric;
 
 import java.util.List;
 import java.util.Map;
@@ -22,26 +21,21 @@ final class PoolMetrics {
     }
 
     /** The pool metrics: the number of connections, and of calls that wait for one. */
-    List<Figure> of(HikariPoolMXBean pool) {
+    List<Metric> of(HikariPoolMXBean pool) {
         return List.of(
                 connections("active", pool.getActiveConnections()),
                 connections("idle", pool.getIdleConnections()),
-                new Figure(
-                        "doudou_database_waiting",
-                        "Calls that wait for a database connection.",
-                        Kind.GAUGE,
-                        labels,
-                        pool.getThreadsAwaitingConnection()));
+                Metric.gauge(
+                                "doudou_database_waiting",
+                                "Calls that wait for a database connection.",
+                                0)
+                        .labelled(labels, pool.getThreadsAwaitingConnection()));
     }
 
-    private Figure connections(String state, int number) {
+    private Metric connections(String state, int number) {
         var all = new TreeMap<>(labels);
         all.put("state", state);
-        return new Figure(
-                "doudou_database_connections",
-                "Open database connections.",
-                Kind.GAUGE,
-                all,
-                number);
+        return Metric.gauge("doudou_database_connections", "Open database connections.", 0)
+                .labelled(all, number);
     }
 }

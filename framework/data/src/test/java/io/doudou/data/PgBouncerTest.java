@@ -7,7 +7,7 @@ import static org.jooq.impl.DSL.noCondition;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.data.Transaction.Isolation;
 import io.doudou.data.outbox.Outbox;
 import io.doudou.data.schema.Tables;
@@ -91,7 +91,7 @@ class PgBouncerTest {
         var texts = IntStream.range(0, 50).mapToObj(Integer::toString).toList();
         try (var broker = Broker.inMemory(Ticker.system(), new Random(7));
                 var outbox = Outbox.of(database, broker)) {
-            var received = Messaging.received(broker, "stock", Terms.alone());
+            var received = Messaging.received(broker, "stock", SubscriptionOptions.defaults());
             texts.forEach(text -> outbox.publish("stock", Message.of(text).with(Message.KEY, "1")));
             eventually(() -> received.size() >= texts.size());
             assertThat(received).containsExactlyElementsOf(texts);

@@ -2,7 +2,7 @@ package io.doudou.jobs;
 
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.job.Job;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
@@ -24,16 +24,16 @@ final class JobRuns {
 
     private static final String LABEL = "job";
 
-    private static final Figure RUNS = Figure.counter("doudou_job_runs_total", "Runs of a job.", 0);
+    private static final Metric RUNS = Metric.counter("doudou_job_runs_total", "Runs of a job.", 0);
 
-    private static final Figure FAILURES =
-            Figure.counter("doudou_job_failures_total", "Failed runs of a job.", 0);
+    private static final Metric FAILURES =
+            Metric.counter("doudou_job_failures_total", "Failed runs of a job.", 0);
 
-    private static final Figure RUNNING =
-            Figure.gauge("doudou_job_running", "Whether a job is running.", 0);
+    private static final Metric RUNNING =
+            Metric.gauge("doudou_job_running", "Whether a job is running.", 0);
 
-    private static final Figure SUCCESS =
-            Figure.gauge(
+    private static final Metric SUCCESS =
+            Metric.gauge(
                     "doudou_job_last_success_seconds",
                     "Unix time of the last successful run; 0 if there was none.",
                     0);
@@ -219,7 +219,7 @@ final class JobRuns {
         }
     }
 
-    synchronized List<Figure> figures() {
+    synchronized List<Metric> metrics() {
         return List.of(
                 labelled(RUNS, (double) runs),
                 labelled(FAILURES, (double) failures),
@@ -227,7 +227,7 @@ final class JobRuns {
                 labelled(SUCCESS, lastSuccess.toEpochMilli() / 1e3));
     }
 
-    private Figure labelled(Figure figure, double value) {
-        return figure.labelled(LABEL, job.name(), value);
+    private Metric labelled(Metric metric, double value) {
+        return metric.labelled(LABEL, job.name(), value);
     }
 }

@@ -1,6 +1,6 @@
 package io.doudou.jobs;
 
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.job.Job;
 import io.doudou.job.lease.LeaseStore;
 import io.doudou.registry.Registry;
@@ -135,8 +135,8 @@ public final class Jobs {
         workers.close();
     }
 
-    public List<Figure> figures() {
-        return started.stream().flatMap(runs -> runs.figures().stream()).toList();
+    public List<Metric> metrics() {
+        return started.stream().flatMap(runs -> runs.metrics().stream()).toList();
     }
 
     public List<WorkerStatus> workers() {

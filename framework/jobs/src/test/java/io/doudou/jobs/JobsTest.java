@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.doudou.call.CallScope;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.job.Job;
 import io.doudou.job.Schedule;
 import io.doudou.job.lease.Lease;
@@ -112,9 +112,9 @@ class JobsTest {
     }
 
     private List<Double> metric(String name) {
-        return jobs.figures().stream()
-                .filter(figure -> figure.name().equals(name))
-                .map(Figure::value)
+        return jobs.metrics().stream()
+                .filter(metric -> metric.name().equals(name))
+                .map(Metric::value)
                 .toList();
     }
 

@@ -1,11 +1,10 @@
 package io.doudou.management;
 
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -21,22 +20,22 @@ final class MetricsText {
     /**
      * Writes metrics; those of one name stand together below one header, as the format requires.
      */
-    static String of(List<Figure> figures) {
-        var byName = new LinkedHashMap<String, List<Figure>>();
-        for (var figure : figures) {
-            byName.computeIfAbsent(figure.name(), name -> new ArrayList<>()).add(figure);
+    static String of(List<? extends Metric> metrics) {
+        var byName = new LinkedHashMap<String, List<Metric>>();
+        for (var metric : metrics) {
+            byName.computeIfAbsent(metric.name(), name -> new ArrayList<>()).add(metric);
         }
         var text = new StringBuilder();
         byName.values().forEach(family -> write(text, family));
         return text.toString();
     }
 
-    private static void write(StringBuilder text, List<Figure> family) {
+    private static void write(StringBuilder text, List<Metric> family) {
         var first = family.getFirst();
-        head(text, first.name(), first.kind().name().toLowerCase(Locale.ROOT), first.help());
-        for (var figure : family) {
-            text.append(figure.name()).append(labels(figure.labels())).append(' ');
-            text.append(number(figure.value())).append('\n');
+        head(text, first.name(), first.isCounter() ? "counter" : "gauge", first.help());
+        for (var metric : family) {
+            text.append(metric.name()).append(labels(metric.labels())).append(' ');
+            text.append(number(metric.value())).append('\n');
         }
     }
 

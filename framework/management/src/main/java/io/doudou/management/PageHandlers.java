@@ -13,6 +13,7 @@ import io.doudou.management.recording.Recording;
 import io.doudou.time.Ticker;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -39,7 +40,7 @@ final class PageHandlers {
                         Recording.of(application)::calls,
                         registryView,
                         application::workers,
-                        application::figures);
+                        () -> List.copyOf(application.figures()));
         this.registry = new RegistryPage(registryView, application::ready, ticker);
         this.events = new EventsPage(application);
         this.logLevels = application.logLevels().map(LogLevelPage::new);

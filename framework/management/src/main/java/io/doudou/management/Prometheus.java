@@ -5,7 +5,7 @@ import static io.doudou.management.MetricsText.head;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.fault.ServiceException;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.http.Handler;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
@@ -39,7 +39,7 @@ final class Prometheus implements Handler {
     private final Supplier<List<CallTotals>> calls;
     private final Roster registryView;
     private final Supplier<List<WorkerStatus>> workers;
-    private final Supplier<List<Figure>> figures;
+    private final Supplier<List<Metric>> metrics;
     private final PrometheusRegistry jvm = new PrometheusRegistry();
     private final AtomicBoolean jvmIsRegistered = new AtomicBoolean();
     private final PrometheusTextFormatWriter writer =
@@ -50,12 +50,12 @@ final class Prometheus implements Handler {
             Supplier<List<CallTotals>> calls,
             Roster registryView,
             Supplier<List<WorkerStatus>> workers,
-            Supplier<List<Figure>> figures) {
+            Supplier<List<Metric>> metrics) {
         this.requests = requests;
         this.calls = calls;
         this.registryView = registryView;
         this.workers = workers;
-        this.figures = figures;
+        this.metrics = metrics;
     }
 
     @Override
@@ -66,7 +66,7 @@ final class Prometheus implements Handler {
         out.writeBytes(callText().getBytes(UTF_8));
         out.writeBytes(registryText().getBytes(UTF_8));
         out.writeBytes(MetricsText.of(WorkerStatus.figures(workers.get())).getBytes(UTF_8));
-        out.writeBytes(MetricsText.of(figures.get()).getBytes(UTF_8));
+        out.writeBytes(MetricsText.of(metrics.get()).getBytes(UTF_8));
         writer.write(out, jvm.scrape());
         return Response.of(200, writer.getContentType(), out.toByteArray());
     }

@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.codec.tree.Json;
 import io.doudou.fault.ServiceException;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.registry.Sighting;
 import io.doudou.time.Ticker;
 
@@ -46,7 +46,7 @@ final class RegistryEvents extends InputStream {
     private final Runnable whenClosed;
 
     private List<Sighting> statuses = List.of();
-    private List<Figure> figures = List.of();
+    private List<Metric> metrics = List.of();
     private String problem = "";
     private boolean hasSentFirst;
     private boolean closed;
@@ -150,12 +150,12 @@ final class RegistryEvents extends InputStream {
         if (!hasSentFirst || !problem.isEmpty() || !now.statuses().equals(statuses)) {
             text.append(event("nodes", now.nodes()));
         }
-        if (!now.figures().equals(figures)) {
-            text.append(event("figures", now.metrics()));
+        if (!now.metrics().equals(metrics)) {
+            text.append(event("figures", now.metricsJson()));
         }
         hasSentFirst = true;
         statuses = now.statuses();
-        figures = now.figures();
+        metrics = now.metrics();
         return text.toString();
     }
 

@@ -1,7 +1,7 @@
 package io.doudou.management;
 
 import io.doudou.codec.tree.Json;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.registry.Roster;
 import io.doudou.registry.Sighting;
 
@@ -23,9 +23,9 @@ import java.util.regex.Pattern;
  *
  * @param statuses the status of all nodes, sorted by service and node, so that a row keeps its
  *     place
- * @param figures the metrics of the registry, in its order
+ * @param metrics the metrics of the registry, in its order
  */
-record RegistrySnapshot(Instant at, List<Sighting> statuses, List<Figure> figures) {
+record RegistrySnapshot(Instant at, List<Sighting> statuses, List<Metric> metrics) {
 
     private static final Pattern HOST = Pattern.compile("^(https?://(?:\\[[^]]*]|[^:/]+))(:\\d+)?");
 
@@ -39,32 +39,33 @@ record RegistrySnapshot(Instant at, List<Sighting> statuses, List<Figure> figure
 
     RegistrySnapshot {
         statuses = statuses.stream().sorted(ORDER).toList();
-        figures = List.copyOf(figures);
+        metrics = List.copyOf(metrics);
     }
 
     /** Reads the registry view; blocks and fails as that does. */
     static RegistrySnapshot of(Roster registryView, Instant at) {
-        return new RegistrySnapshot(at, registryView.sightings(), registryView.figures());
+        return new RegistrySnapshot(
+                at, registryView.sightings(), List.copyOf(registryView.figures()));
     }
 
     /** The whole document, for programs. */
     Json.Members tree() {
-        return nodes().putAll(metrics());
+        return nodes().putAll(metricsJson());
     }
 
     /** The nodes, and whether they are those of a cluster: a registry in memory has no metrics. */
     Json.Members nodes() {
         var tree = Json.object();
         tree.put("at", at.toString());
-        tree.put("cluster", !figures.isEmpty());
+        tree.put("cluster", !metrics.isEmpty());
         tree.put("nodes", statuses.stream().map(this::node).toList());
         return tree;
     }
 
     /** The metrics. */
-    Json.Members metrics() {
+    Json.Members metricsJson() {
         return Json.object()
-                .put("figures", figures.stream().map(RegistrySnapshot::figure).toList());
+                .put("figures", metrics.stream().map(RegistrySnapshot::metric).toList());
     }
 
     private Json.Members node(Sighting state) {
@@ -117,13 +118,13 @@ record RegistrySnapshot(Instant at, List<Sighting> statuses, List<Figure> figure
         }
     }
 
-    private static Json.Members figure(Figure figure) {
+    private static Json.Members metric(Metric metric) {
         var tree = Json.object();
-        tree.put("name", figure.name());
-        tree.put("help", figure.help());
-        tree.put("type", figure.kind().name().toLowerCase(Locale.ROOT));
-        tree.put("labels", Json.of(new TreeMap<>(figure.labels())));
-        tree.put("value", Json.of(MetricsText.number(figure.value())));
+        tree.put("name", metric.name());
+        tree.put("help", metric.help());
+        tree.put("type", metric.isCounter() ? "counter" : "gauge");
+        tree.put("labels", Json.of(new TreeMap<>(metric.labels())));
+        tree.put("value", Json.of(MetricsText.number(metric.value())));
         return tree;
     }
 }

@@ -2,6 +2,7 @@ package io.doudou.management;
 
 import io.doudou.fault.Unreachable;
 import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.registry.Roster;
 import io.doudou.registry.Sighting;
 
@@ -14,7 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 final class FakeRoster implements Roster {
 
     private final Map<String, Sighting> states = new LinkedHashMap<>();
-    private List<Figure> figures = List.of();
+    private List<Metric> metrics = List.of();
     private String problem = "";
 
     /** The number of reads. */
@@ -44,8 +45,8 @@ final class FakeRoster implements Roster {
         states.remove(node);
     }
 
-    synchronized void setMetrics(Figure... now) {
-        figures = List.of(now);
+    synchronized void setMetrics(Metric... now) {
+        metrics = List.of(now);
     }
 
     /** Makes reads fail with this message; an empty one ends that. */
@@ -67,6 +68,6 @@ final class FakeRoster implements Roster {
         if (!problem.isEmpty()) {
             throw new Unreachable(problem);
         }
-        return figures;
+        return Figure.listOf(metrics);
     }
 }

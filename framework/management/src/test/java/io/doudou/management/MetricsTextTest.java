@@ -2,7 +2,7 @@ package io.doudou.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 
 import org.junit.jupiter.api.Test;
 
@@ -13,8 +13,8 @@ class MetricsTextTest {
 
     @Test
     void metricsOfOneNameShareOneHeader() {
-        var members = Figure.gauge("doudou_gossip_members", "Members by state.", 0);
-        var packets = Figure.counter("doudou_gossip_packets_sent_total", "Datagrams.", 1e12);
+        var members = Metric.gauge("doudou_gossip_members", "Members by state.", 0);
+        var packets = Metric.counter("doudou_gossip_packets_sent_total", "Datagrams.", 1e12);
         var alive = members.labelled("state", "alive", 2);
         var dead = members.labelled("state", "dead", 2);
         assertThat(MetricsText.of(List.of(alive, packets, dead)))
@@ -32,10 +32,9 @@ class MetricsTextTest {
 
     @Test
     void labelValuesAreEscaped() {
-        var figure =
-                new Figure(
-                        "x", "a\nb\\c", Figure.Kind.GAUGE, Map.of("b", "\"}\\\n", "a", "1"), 0.25);
-        assertThat(MetricsText.of(List.of(figure)))
+        var metric =
+                Metric.gauge("x", "a\nb\\c", 0).labelled(Map.of("b", "\"}\\\n", "a", "1"), 0.25);
+        assertThat(MetricsText.of(List.of(metric)))
                 .isEqualTo(
                         "# HELP x a\\nb\\\\c\n# TYPE x gauge\n"
                                 + "x{a=\"1\",b=\"\\\"}\\\\\\n\"} 0.25\n");

@@ -2,7 +2,7 @@ package io.doudou.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.registry.Sighting;
 import io.doudou.registry.Sighting.Status;
 import io.doudou.testkit.Browser;
@@ -46,9 +46,9 @@ class RegistryBrowserTest {
             view.put(FakeRoster.node("usersvc", "users-" + i, Status.ALIVE));
         }
         view.setMetrics(
-                Figure.gauge("doudou_gossip_health_score", "How much this node doubts itself.", 0),
-                Figure.counter("doudou_gossip_suspicions_total", "Suspicions.", 12),
-                Figure.counter("doudou_gossip_packets_sent_total", "Datagrams.", 1234567)
+                Metric.gauge("doudou_gossip_health_score", "How much this node doubts itself.", 0),
+                Metric.counter("doudou_gossip_suspicions_total", "Suspicions.", 12),
+                Metric.counter("doudou_gossip_packets_sent_total", "Datagrams.", 1234567)
                         .labelled("type", "udp", 1234567));
         browser.open(pages.address() + "registry");
         awaitRow("users-2", "up");
@@ -62,7 +62,7 @@ class RegistryBrowserTest {
         view.put(FakeRoster.node("usersvc", "users-2", Status.SUSPECT));
         awaitRow("users-2", "suspect");
         awaitRow("users-1", "up");
-        view.setMetrics(Figure.gauge("doudou_gossip_health_score", "Doubts.", 2));
+        view.setMetrics(Metric.gauge("doudou_gossip_health_score", "Doubts.", 2));
         browser.await("document.body.innerText.includes('own health score is 2')");
         browser.screenshot(PICTURES.resolve("registry.png"));
         browser.preferDark(true);
@@ -110,7 +110,7 @@ class RegistryBrowserTest {
                                 Sighting.REGISTERED, evil,
                                 Sighting.RUNTIME, evil,
                                 Sighting.NOTE, "</td></tr></table>" + evil)));
-        view.setMetrics(Figure.gauge("doudou_gossip_members", evil, 1).labelled("state", evil, 1));
+        view.setMetrics(Metric.gauge("doudou_gossip_members", evil, 1).labelled("state", evil, 1));
         browser.open(pages.address() + "registry");
         browser.await("document.body.innerText.includes('window.evil')");
         assertThat(browser.eval("document.querySelectorAll('main script, main img').length"))

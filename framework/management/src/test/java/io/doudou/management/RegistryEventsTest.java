@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.registry.Sighting;
 import io.doudou.registry.Sighting.Status;
 import io.doudou.time.Ticker;
@@ -47,7 +47,7 @@ class RegistryEventsTest {
     @Test
     void theFirstEventsHaveTheFullState() throws Exception {
         view.put(FakeRoster.node("usersvc", "users-1", Status.ALIVE));
-        view.setMetrics(Figure.gauge("doudou_gossip_health_score", "Help.", 0));
+        view.setMetrics(Metric.gauge("doudou_gossip_health_score", "Help.", 0));
         assertThat(next())
                 .startsWith("retry: 1000\nevent: nodes\ndata: {\"at\":\"2026-01-01T00:00:00Z\",")
                 .contains("\"status\":\"up\"", "\"uptimeSeconds\":121")
@@ -63,9 +63,9 @@ class RegistryEventsTest {
     @Test
     void onlyWhatChangedIsSentAgain() throws Exception {
         view.put(FakeRoster.node("usersvc", "users-1", Status.ALIVE));
-        view.setMetrics(Figure.gauge("doudou_gossip_health_score", "Help.", 0));
+        view.setMetrics(Metric.gauge("doudou_gossip_health_score", "Help.", 0));
         next();
-        view.setMetrics(Figure.gauge("doudou_gossip_health_score", "Help.", 1));
+        view.setMetrics(Metric.gauge("doudou_gossip_health_score", "Help.", 1));
         assertThat(next()).startsWith("event: figures").doesNotContain("event: nodes");
         view.put(FakeRoster.node("usersvc", "users-1", Status.SUSPECT));
         assertThat(next())

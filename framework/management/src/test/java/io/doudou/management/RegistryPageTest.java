@@ -3,7 +3,7 @@ package io.doudou.management;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.http.HttpOptions;
 import io.doudou.registry.Sighting;
 import io.doudou.registry.Sighting.Status;
@@ -39,8 +39,8 @@ class RegistryPageTest {
     @Test
     void aMetricThatJsonCannotExpressIsNull() {
         for (var value : List.of(Double.NaN, Double.POSITIVE_INFINITY)) {
-            var figures = List.of(Figure.gauge("age_seconds", "Age.", value));
-            var snapshot = new RegistrySnapshot(Instant.EPOCH, List.of(), figures);
+            var metrics = List.of(Metric.gauge("age_seconds", "Age.", value));
+            var snapshot = new RegistrySnapshot(Instant.EPOCH, List.of(), metrics);
 
             assertThat(snapshot.tree().compact()).contains("\"value\":null");
         }
@@ -60,8 +60,8 @@ class RegistryPageTest {
                         Status.ALIVE,
                         Map.of(Sighting.REGISTERED, "yesterday")));
         view.setMetrics(
-                Figure.gauge("doudou_gossip_members", "Members.", 2).labelled("state", "alive", 2),
-                Figure.counter("doudou_gossip_probe_seconds_total", "Round trips.", 0.25));
+                Metric.gauge("doudou_gossip_members", "Members.", 2).labelled("state", "alive", 2),
+                Metric.counter("doudou_gossip_probe_seconds_total", "Round trips.", 0.25));
         try (var pages = new ManagementFixture(view, new ManualTicker())) {
             var response = pages.get("registry.json");
             assertThat(response.headers().firstValue("Content-Type")).contains("application/json");
@@ -90,7 +90,7 @@ class RegistryPageTest {
 
     @Test
     void registryMetricsAreAmongTheMetrics() throws Exception {
-        view.setMetrics(Figure.gauge("doudou_gossip_health_score", "How well it is.", 3));
+        view.setMetrics(Metric.gauge("doudou_gossip_health_score", "How well it is.", 3));
         try (var pages = new ManagementFixture(view, Ticker.system())) {
             var text = pages.get("prometheus").body();
             assertThat(text.lines())

@@ -78,10 +78,10 @@ class SlowSubscriptionTest {
         }
 
         @Override
-        public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+        public Subscription subscribe(String topic, Receiver receiver, Terms options) {
             ASKED.complete(true);
             CREATED.join();
-            return memory.subscribe(topic, receiver, terms);
+            return memory.subscribe(topic, receiver, options);
         }
 
         @Override

@@ -1,7 +1,7 @@
 package io.doudou.mdns;
 
 import io.doudou.fault.Malformed;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.mdns.wire.DnsMessage;
 import io.doudou.mdns.wire.DnsReader;
 import io.doudou.mdns.wire.Question;
@@ -165,17 +165,17 @@ final class MdnsProtocol {
         return Math.min(localNodes.waitNanos(now), remoteNodes.waitNanos(now));
     }
 
-    List<Figure> figures() {
+    List<Metric> metrics() {
         return List.of(
-                Figure.counter(
+                Metric.counter(
                         "doudou_mdns_packets_received_total",
                         "Received packets of multicast DNS.",
                         (double) received),
-                Figure.counter(
+                Metric.counter(
                         "doudou_mdns_refused_total",
                         "Malformed packets and nodes.",
                         (double) refused),
-                Figure.gauge(
+                Metric.gauge(
                         "doudou_mdns_nodes",
                         "Known nodes of other programs.",
                         remoteNodes.nodeCount()));

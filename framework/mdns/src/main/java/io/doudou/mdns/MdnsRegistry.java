@@ -2,7 +2,7 @@ package io.doudou.mdns;
 
 import io.doudou.api.Api;
 import io.doudou.fault.Cancelled;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.option.Settings;
 import io.doudou.plugin.MachineName;
 import io.doudou.registry.Registry;
@@ -184,11 +184,11 @@ public final class MdnsRegistry implements Registry {
 
     @Override
     public Roster roster() {
-        return new MdnsRoster(Roster.of(this), this::figures);
+        return new MdnsRoster(Roster.of(this), this::metrics);
     }
 
-    private synchronized List<Figure> figures() {
-        return open().protocol().figures();
+    private synchronized List<Metric> metrics() {
+        return open().protocol().metrics();
     }
 
     @Override

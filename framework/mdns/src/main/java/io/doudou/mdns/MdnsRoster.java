@@ -1,6 +1,7 @@
 package io.doudou.mdns;
 
 import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.registry.Roster;
 import io.doudou.registry.Sighting;
 
@@ -8,7 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** The registry view with metrics of the network. */
-record MdnsRoster(Roster delegate, Supplier<List<Figure>> metrics) implements Roster {
+record MdnsRoster(Roster delegate, Supplier<List<Metric>> metrics) implements Roster {
 
     @Override
     public List<Sighting> sightings() {
@@ -17,6 +18,6 @@ record MdnsRoster(Roster delegate, Supplier<List<Figure>> metrics) implements Ro
 
     @Override
     public List<Figure> figures() {
-        return metrics.get();
+        return Figure.listOf(metrics.get());
     }
 }

@@ -140,7 +140,7 @@ class ResolverTest {
         rig.deliver(DnsMessage.announcement(withText(whole, List.of())));
 
         assertThat(rig.nodes("greeter")).isEmpty();
-        assertThat(rig.protocol.figures().get(1).value()).isEqualTo(3);
+        assertThat(rig.protocol.metrics().get(1).value()).isEqualTo(3);
     }
 
     @Test
@@ -334,13 +334,13 @@ class ResolverTest {
     void malformedPacketsAreCounted() {
         rig.receive(new byte[3]);
         rig.receive("GET / HTTP/1.1\r\n\r\n".getBytes(java.nio.charset.StandardCharsets.US_ASCII));
-        assertThat(rig.protocol.figures().get(0).value()).isEqualTo(2);
-        assertThat(rig.protocol.figures().get(1).value()).isEqualTo(2);
+        assertThat(rig.protocol.metrics().get(0).value()).isEqualTo(2);
+        assertThat(rig.protocol.metrics().get(1).value()).isEqualTo(2);
         assertThat(DnsReader.read(Recorded.packet("v5-answer")).isResponse()).isTrue();
     }
 
     private double nodesKnown() {
-        return rig.protocol.figures().get(2).value();
+        return rig.protocol.metrics().get(2).value();
     }
 
     private static Node node(String id, String address) {

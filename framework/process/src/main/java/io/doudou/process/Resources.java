@@ -2,7 +2,7 @@ package io.doudou.process;
 
 import io.doudou.broker.StoredQueue;
 import io.doudou.call.SpanRecorder;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.health.Resource;
 import io.doudou.task.WorkerStatus;
 
@@ -26,11 +26,11 @@ public final class Resources {
         list.forEach(resource -> resource.recordSpans(recorder));
     }
 
-    public List<Figure> figures() {
-        var all = new ArrayList<Figure>();
+    public List<Metric> metrics() {
+        var all = new ArrayList<Metric>();
         for (var resource : list) {
             try {
-                resource.metrics().forEach(metric -> all.add((Figure) metric));
+                all.addAll(List.copyOf(resource.metrics()));
             } catch (RuntimeException failure) {
                 LOG.log(Level.ERROR, "the metrics of " + resource + " are missing", failure);
             }

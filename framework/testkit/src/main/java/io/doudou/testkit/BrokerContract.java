@@ -13,7 +13,7 @@ import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.call.CallScope;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.ServiceException;
@@ -73,8 +73,7 @@ public abstract class BrokerContract {
         DURABLE_QUEUES
     }
 
-    private static final Terms QUICK =
-            Terms.alone().attempts(3).backoff(Duration.ofMillis(1), Duration.ofMillis(5));
+    private static final SubscriptionOptions QUICK = quick(SubscriptionOptions.defaults());
 
     private static final Duration SHORT = Duration.ofMillis(100);
 
@@ -124,7 +123,7 @@ public abstract class BrokerContract {
 
     @Test
     void aSubscriberGetsTheMessagesOfItsTopic() throws Exception {
-        var orders = subscribe("orders", Terms.alone());
+        var orders = subscribe("orders", SubscriptionOptions.defaults());
         publisher.publish("returns", Message.of("no"));
         publisher.publish("orders", Message.of(Map.of("X-Color", "gr\u00fcn"), bytes(7)));
         var delivery = orders.next();
@@ -137,7 +136,7 @@ public abstract class BrokerContract {
 
     @Test
     void bodiesMayBeEmptyOrAsLargeAsTheLimit() throws Exception {
-        var orders = subscribe("orders", Terms.alone());
+        var orders = subscribe("orders", SubscriptionOptions.defaults());
         for (int size : List.of(0, Message.BODY_BYTES_MAX)) {
             publisher.publish("orders", Message.of(bytes(size)));
             assertThat(orders.next().message().body()).isEqualTo(bytes(size));
@@ -147,15 +146,15 @@ public abstract class BrokerContract {
     @Test
     void aSubscriberGetsNothingThatWasPublishedBefore() throws Exception {
         publisher.publish("orders", Message.of("before"));
-        var orders = subscribe("orders", Terms.alone());
+        var orders = subscribe("orders", SubscriptionOptions.defaults());
         publisher.publish("orders", Message.of("after"));
         assertThat(orders.texts(1)).containsExactly("after");
     }
 
     @Test
     void eachSubscriptionGetsEveryMessage() throws Exception {
-        var first = subscribe("orders", Terms.alone());
-        var second = subscribe("orders", Terms.alone());
+        var first = subscribe("orders", SubscriptionOptions.defaults());
+        var second = subscribe("orders", SubscriptionOptions.defaults());
         publish(100);
         assertThat(first.texts(100)).isEqualTo(numbers(100));
         assertThat(second.texts(100)).isEqualTo(numbers(100));
@@ -164,8 +163,8 @@ public abstract class BrokerContract {
     @Test
     void theMembersOfAQueueShareItsMessages() throws Exception {
         var members = new CollectingReceiver(delivery -> {});
-        subscribe("orders", Terms.queue("billing"), members);
-        subscribe("orders", Terms.queue("billing"), members);
+        subscribe("orders", SubscriptionOptions.queue("billing"), members);
+        subscribe("orders", SubscriptionOptions.queue("billing"), members);
         publish(200);
         assertThat(members.texts(200)).containsExactlyInAnyOrderElementsOf(numbers(200));
         assertThat(members.isEmpty()).isTrue();
@@ -173,11 +172,11 @@ public abstract class BrokerContract {
 
     @Test
     void twoQueuesAndASubscriptionEachGetEveryMessage() throws Exception {
-        var alone = subscribe("orders", Terms.alone());
-        var billing = subscribe("orders", Terms.queue("billing"));
+        var alone = subscribe("orders", SubscriptionOptions.defaults());
+        var billing = subscribe("orders", SubscriptionOptions.queue("billing"));
         var stock = new CollectingReceiver(delivery -> {});
-        subscribe("orders", Terms.queue("stock"), stock);
-        subscribe("orders", Terms.queue("stock"), stock);
+        subscribe("orders", SubscriptionOptions.queue("stock"), stock);
+        subscribe("orders", SubscriptionOptions.queue("stock"), stock);
         publish(50);
         assertThat(alone.texts(50)).isEqualTo(numbers(50));
         assertThat(billing.texts(50)).isEqualTo(numbers(50));
@@ -188,7 +187,7 @@ public abstract class BrokerContract {
     void queuesWithSimilarNamesEachGetEveryMessage() throws Exception {
         var queues = new ArrayList<CollectingReceiver>();
         for (var name : List.of("a_b", "a/b", "a.b", "a b", "a+b", "a#b", "a%2Fb")) {
-            queues.add(subscribe("orders", Terms.queue(name)));
+            queues.add(subscribe("orders", SubscriptionOptions.queue(name)));
         }
         publish(10);
         for (var queue : queues) {
@@ -198,14 +197,14 @@ public abstract class BrokerContract {
 
     @Test
     void tenThousandMessagesArriveInOrder() throws Exception {
-        var orders = subscribe("orders", Terms.alone());
+        var orders = subscribe("orders", SubscriptionOptions.defaults());
         publish(10_000);
         assertThat(orders.texts(10_000)).isEqualTo(numbers(10_000));
     }
 
     @Test
     void theOrderOfEachPublisherIsKept() throws Exception {
-        var orders = subscribe("orders", Terms.alone());
+        var orders = subscribe("orders", SubscriptionOptions.defaults());
         inParallel(4, i -> () -> publish(i + "-", 500));
         var texts = orders.texts(2000);
         for (int i = 0; i < 4; i++) {
@@ -226,7 +225,7 @@ public abstract class BrokerContract {
                             Ticker.system().sleep(Duration.ofNanos(1000));
                             inside.decrementAndGet();
                         });
-        subscribe("orders", Terms.alone(), orders);
+        subscribe("orders", SubscriptionOptions.defaults(), orders);
         inParallel(4, i -> () -> publish(i + "-", 100));
         orders.texts(400);
         assertThat(most).hasValue(1);
@@ -251,9 +250,9 @@ public abstract class BrokerContract {
 
     @Test
     void aMessageThatFailsAtEveryAttemptBecomesADeadLetter() throws Exception {
-        var dead = subscribe("orders.dead", Terms.alone());
+        var dead = subscribe("orders.dead", SubscriptionOptions.defaults());
         var good = new CollectingReceiver(delivery -> refuse(delivery, "1"));
-        subscribe("orders", QUICK.inQueue(Optional.of("billing")), good);
+        subscribe("orders", quick(SubscriptionOptions.queue("billing")), good);
         publisher.publish("orders", Message.of("1").with("X-Color", "red"));
         publisher.publish("orders", Message.of("2"));
         assertThat(good.texts(1)).containsExactly("2");
@@ -268,7 +267,7 @@ public abstract class BrokerContract {
 
     @Test
     void aMalformedMessageIsADeadLetterAtOnce() throws Exception {
-        var dead = subscribe("orders.dead", Terms.alone());
+        var dead = subscribe("orders.dead", SubscriptionOptions.defaults());
         subscribe(
                 "orders",
                 QUICK,
@@ -289,7 +288,7 @@ public abstract class BrokerContract {
                     attempts.incrementAndGet();
                     refuse(delivery, "1");
                 });
-        var good = subscribe("orders.dead", Terms.alone());
+        var good = subscribe("orders.dead", SubscriptionOptions.defaults());
         publisher.publish("orders.dead", Message.of("1"));
         publisher.publish("orders.dead", Message.of("2"));
         assertThat(good.texts(2)).containsExactly("1", "2");
@@ -312,7 +311,7 @@ public abstract class BrokerContract {
 
     @Test
     void aReceiverThatHangsIsInterruptedAndTriedAgain() throws Exception {
-        var dead = subscribe("orders.dead", Terms.alone());
+        var dead = subscribe("orders.dead", SubscriptionOptions.defaults());
         var orders =
                 new CollectingReceiver(
                         delivery -> {
@@ -331,15 +330,18 @@ public abstract class BrokerContract {
     @Test
     void aFailingReceiverDoesNotAffectTheOthers() throws Exception {
         subscribe("orders", QUICK, delivery -> refuse(delivery, delivery.message().text()));
-        var other = subscribe("orders", Terms.alone());
+        var other = subscribe("orders", SubscriptionOptions.defaults());
         publish(20);
         assertThat(other.texts(20)).isEqualTo(numbers(20));
     }
 
     @Test
     void aReceiverMayPublish() throws Exception {
-        var bills = subscribe("bills", Terms.alone());
-        subscribe("orders", Terms.alone(), each -> publisher.publish("bills", each.message()));
+        var bills = subscribe("bills", SubscriptionOptions.defaults());
+        subscribe(
+                "orders",
+                SubscriptionOptions.defaults(),
+                each -> publisher.publish("bills", each.message()));
         publish(50);
         assertThat(bills.texts(50)).isEqualTo(numbers(50));
     }
@@ -347,7 +349,10 @@ public abstract class BrokerContract {
     @Test
     void theCallScopeIsSentWithTheMessage() throws Exception {
         var scopes = new LinkedBlockingQueue<CallScope>();
-        subscribe("orders", Terms.alone(), delivery -> scopes.add(CallScope.current()));
+        subscribe(
+                "orders",
+                SubscriptionOptions.defaults(),
+                delivery -> scopes.add(CallScope.current()));
         var trace = Optional.of("00-4bf92f3577b34da6a3ce929d0e0e4736-00f067aa0ba902b7-01");
         var metadata = Map.of("x-user-id", "john");
         var scope =
@@ -358,14 +363,14 @@ public abstract class BrokerContract {
         assertThat(seen.traceParent()).isEqualTo(trace);
         assertThat(seen.metadata()).containsExactlyEntriesOf(metadata);
         assertThat(seen.remaining(Ticker.system()).orElseThrow())
-                .isLessThanOrEqualTo(Terms.alone().timeLimit());
+                .isLessThanOrEqualTo(SubscriptionOptions.defaults().timeLimit());
     }
 
     @Test
     void aClosedSubscriptionGetsNothingMore() throws Exception {
         var closed = new CollectingReceiver(delivery -> {});
-        var subscription = subscribe("orders", Terms.alone(), closed);
-        var open = subscribe("orders", Terms.alone());
+        var subscription = subscribe("orders", SubscriptionOptions.defaults(), closed);
+        var open = subscribe("orders", SubscriptionOptions.defaults());
         publish(1);
         assertThat(closed.texts(1)).hasSize(1);
         subscription.close();
@@ -385,7 +390,7 @@ public abstract class BrokerContract {
                             begun.countDown();
                             gate.await();
                         });
-        var subscription = subscribe("orders", Terms.alone(), orders);
+        var subscription = subscribe("orders", SubscriptionOptions.defaults(), orders);
         var publishing = Thread.ofVirtual().start(() -> publish(1));
         begun.await();
         var closing = Thread.ofVirtual().start(subscription::close);
@@ -409,7 +414,8 @@ public abstract class BrokerContract {
                         ended.complete(true);
                     }
                 };
-        var subscription = subscribe("orders", Terms.alone().drain(SHORT), hanging);
+        var subscription =
+                subscribe("orders", SubscriptionOptions.defaults().drain(SHORT), hanging);
         var publishing = Thread.ofVirtual().start(this::publishIgnoringFailure);
         begun.await();
         subscription.close();
@@ -421,8 +427,8 @@ public abstract class BrokerContract {
     void aReceiverMayCloseItsSubscription() throws Exception {
         var own = new CompletableFuture<Subscription>();
         var closer = new CollectingReceiver(delivery -> own.get().close());
-        var open = subscribe("orders", Terms.alone());
-        own.complete(subscribe("orders", Terms.alone(), closer));
+        var open = subscribe("orders", SubscriptionOptions.defaults());
+        own.complete(subscribe("orders", SubscriptionOptions.defaults(), closer));
         publish(1);
         assertThat(closer.texts(1)).hasSize(1);
         publish(5);
@@ -433,7 +439,9 @@ public abstract class BrokerContract {
     @Test
     void anUnacknowledgedMessageGoesToAnotherMember() throws Exception {
         var failed = new CountDownLatch(1);
-        var slow = Terms.queue("billing").backoff(Duration.ofHours(1), Duration.ofHours(1));
+        var slow =
+                SubscriptionOptions.queue("billing")
+                        .backoff(Duration.ofHours(1), Duration.ofHours(1));
         var dying =
                 subscribe(
                         "orders",
@@ -453,10 +461,10 @@ public abstract class BrokerContract {
     @Test
     void membersMayComeAndGoWhileMessagesArrive() throws Exception {
         var members = new CollectingReceiver(delivery -> {});
-        subscribe("orders", Terms.queue("billing"), members);
+        subscribe("orders", SubscriptionOptions.queue("billing"), members);
         var publishing = Thread.ofVirtual().start(() -> publish(2000));
         for (int i = 0; i < 20; i++) {
-            subscribe("orders", Terms.queue("billing"), members).close();
+            subscribe("orders", SubscriptionOptions.queue("billing"), members).close();
         }
         publishing.join();
         assertThat(new HashSet<>(members.texts(2000))).hasSize(2000);
@@ -469,7 +477,7 @@ public abstract class BrokerContract {
                 () -> {
                     var gate = new CountDownLatch(1);
                     var orders = new CollectingReceiver(delivery -> gate.await());
-                    subscribe("orders", Terms.alone().waiting(5), orders);
+                    subscribe("orders", SubscriptionOptions.defaults().waiting(5), orders);
                     var taken = new ArrayList<String>();
                     assertThatThrownBy(
                                     () -> {
@@ -494,7 +502,10 @@ public abstract class BrokerContract {
                 Promise.BACK_PRESSURE,
                 () -> {
                     var gate = new CountDownLatch(1);
-                    subscribe("orders", Terms.alone().waiting(1), delivery -> gate.await());
+                    subscribe(
+                            "orders",
+                            SubscriptionOptions.defaults().waiting(1),
+                            delivery -> gate.await());
                     var failure = new CompletableFuture<Throwable>();
                     var waiting =
                             Thread.startVirtualThread(
@@ -510,9 +521,11 @@ public abstract class BrokerContract {
         return ifKept(
                 Promise.DURABLE_QUEUES,
                 () -> {
-                    subscribe("orders", Terms.queue("billing"), delivery -> {}).close();
+                    subscribe("orders", SubscriptionOptions.queue("billing"), delivery -> {})
+                            .close();
                     publish(10);
-                    assertThat(subscribe("orders", Terms.queue("billing")).texts(10)).hasSize(10);
+                    assertThat(subscribe("orders", SubscriptionOptions.queue("billing")).texts(10))
+                            .hasSize(10);
                 });
     }
 
@@ -521,7 +534,10 @@ public abstract class BrokerContract {
         for (var topic : List.of("", " ", "x".repeat(256))) {
             assertThatThrownBy(() -> publisher.publish(topic, Message.of("")))
                     .isInstanceOf(IllegalArgumentException.class);
-            assertThatThrownBy(() -> broker.subscribe(topic, delivery -> {}, Terms.alone()))
+            assertThatThrownBy(
+                            () ->
+                                    broker.subscribe(
+                                            topic, delivery -> {}, SubscriptionOptions.defaults()))
                     .isInstanceOf(IllegalArgumentException.class);
         }
     }
@@ -529,7 +545,7 @@ public abstract class BrokerContract {
     @Test
     void aClosedBrokerRefusesEverythingButClosing() throws Exception {
         var orders = new CollectingReceiver(delivery -> {});
-        var subscription = subscribe("orders", Terms.alone(), orders);
+        var subscription = subscribe("orders", SubscriptionOptions.defaults(), orders);
         publish(3);
         broker.close();
         broker.close();
@@ -537,7 +553,10 @@ public abstract class BrokerContract {
         subscription.close();
         assertThatThrownBy(() -> broker.publish("orders", Message.of("")))
                 .isInstanceOf(IllegalStateException.class);
-        assertThatThrownBy(() -> broker.subscribe("orders", delivery -> {}, Terms.alone()))
+        assertThatThrownBy(
+                        () ->
+                                broker.subscribe(
+                                        "orders", delivery -> {}, SubscriptionOptions.defaults()))
                 .isInstanceOf(IllegalStateException.class);
     }
 
@@ -545,14 +564,20 @@ public abstract class BrokerContract {
         return OptionalTest.of(keeps(promise), "keeps " + promise, test);
     }
 
-    private CollectingReceiver subscribe(String topic, Terms terms) throws Exception {
+    private static SubscriptionOptions quick(SubscriptionOptions options) {
+        return options.attempts(3).backoff(Duration.ofMillis(1), Duration.ofMillis(5));
+    }
+
+    private CollectingReceiver subscribe(String topic, SubscriptionOptions options)
+            throws Exception {
         var collector = new CollectingReceiver(delivery -> {});
-        subscribe(topic, terms, collector);
+        subscribe(topic, options, collector);
         return collector;
     }
 
-    private Subscription subscribe(String topic, Terms terms, Receiver receiver) throws Exception {
-        var subscription = broker.subscribe(topic, receiver, terms);
+    private Subscription subscribe(String topic, SubscriptionOptions options, Receiver receiver)
+            throws Exception {
+        var subscription = broker.subscribe(topic, receiver, options);
         subscribed(topic);
         return subscription;
     }

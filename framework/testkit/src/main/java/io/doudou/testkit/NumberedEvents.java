@@ -6,7 +6,7 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
 import io.doudou.broker.Subscription;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 import io.doudou.testkit.QueueContract.Promise;
 import io.doudou.time.Ticker;
@@ -35,8 +35,10 @@ final class NumberedEvents {
     private static final int KEYS = 7;
     private static final Duration SETTLE_MAX = Duration.ofMinutes(2);
 
-    private static final Terms TERMS =
-            Terms.queue("billing").attempts(3).backoff(Duration.ofMillis(1), Duration.ofMillis(5));
+    private static final SubscriptionOptions OPTIONS =
+            SubscriptionOptions.queue("billing")
+                    .attempts(3)
+                    .backoff(Duration.ofMillis(1), Duration.ofMillis(5));
 
     private enum Kind {
         GOOD,
@@ -99,7 +101,7 @@ final class NumberedEvents {
     private void join(int concurrency) throws Exception {
         var broker = system.open();
         var subscription =
-                broker.subscribe("orders", this::receive, TERMS.concurrency(concurrency));
+                broker.subscribe("orders", this::receive, OPTIONS.concurrency(concurrency));
         members.add(new Member(broker, subscription));
         system.subscribed("orders");
     }

@@ -12,7 +12,7 @@ import io.doudou.broker.DeadLetters;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Unreachable;
 
@@ -25,7 +25,6 @@ import org.junit.jupiter.api.Timeout;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -48,8 +47,7 @@ public abstract class QueueContract {
         KEY_ORDER_AMONG_MEMBERS
     }
 
-    private static final Terms BILLING =
-            Terms.queue("billing").attempts(2).backoff(Duration.ofMillis(1), Duration.ofMillis(5));
+    private static final SubscriptionOptions BILLING = quick(SubscriptionOptions.queue("billing"));
 
     private final List<Broker> opened = new CopyOnWriteArrayList<>();
 
@@ -118,7 +116,7 @@ public abstract class QueueContract {
 
     @Test
     void aSubscriptionWithoutAQueueKeepsItsDeadLettersToo() throws Exception {
-        var alone = subscribe(BILLING.inQueue(Optional.empty()), QueueContract::refuse);
+        var alone = subscribe(quick(SubscriptionOptions.defaults()), QueueContract::refuse);
         open().publish("orders", Message.of("1"));
         assertThat(awaitDeadLetters(alone, 1)).map(Message::text).containsExactly("1");
     }
@@ -138,7 +136,10 @@ public abstract class QueueContract {
                             assertThat(delivery.message().header(DeadLetter.REASON)).isEmpty();
                             billed.add(delivery.message().text());
                         });
-        var stock = subscribe(Terms.queue("stock"), each -> stocked.add(each.message().text()));
+        var stock =
+                subscribe(
+                        SubscriptionOptions.queue("stock"),
+                        each -> stocked.add(each.message().text()));
         var publisher = open();
         List.of("1", "2", "3", "4").forEach(text -> publisher.publish("orders", Message.of(text)));
         var third = awaitDeadLetters(billing, 4).stream().filter(each -> each.text().equals("3"));
@@ -229,8 +230,13 @@ public abstract class QueueContract {
         return broker;
     }
 
-    private Subscription subscribe(Terms terms, Receiver receiver) throws Exception {
-        var subscription = open().subscribe("orders", receiver, terms);
+    private static SubscriptionOptions quick(SubscriptionOptions options) {
+        return options.attempts(2).backoff(Duration.ofMillis(1), Duration.ofMillis(5));
+    }
+
+    private Subscription subscribe(SubscriptionOptions options, Receiver receiver)
+            throws Exception {
+        var subscription = open().subscribe("orders", receiver, options);
         subscribed("orders");
         return subscription;
     }

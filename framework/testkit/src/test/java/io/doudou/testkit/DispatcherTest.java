@@ -12,7 +12,7 @@ import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Dispatcher.Result;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Unreachable;
@@ -41,7 +41,7 @@ import java.util.stream.IntStream;
 @Timeout(120)
 class DispatcherTest {
 
-    private static final Terms BILLING = Terms.queue("billing");
+    private static final SubscriptionOptions BILLING = SubscriptionOptions.queue("billing");
 
     private final SkippingTicker ticker = new SkippingTicker();
     private final RefusingStore store = new RefusingStore();
@@ -157,7 +157,7 @@ class DispatcherTest {
 
     @Test
     void queuesThatNameOneStoreSeeOnlyTheirOwnDeadLetters() {
-        var stock = Terms.queue("stock").attempts(1).deadLetters("all.DLT");
+        var stock = SubscriptionOptions.queue("stock").attempts(1).deadLetters("all.DLT");
         try (var billed =
                         dispatcher(
                                 BILLING.attempts(1).deadLetters("all.DLT"),
@@ -231,10 +231,10 @@ class DispatcherTest {
         throw new IllegalStateException("no price for " + delivery.message().text());
     }
 
-    private Dispatcher dispatcher(Terms terms, Receiver receiver) {
+    private Dispatcher dispatcher(SubscriptionOptions options, Receiver receiver) {
         ticker.owner = Thread.currentThread();
         var office = new Courier.Office((_, _) -> {}, ticker, new Random(1));
-        return new Dispatcher(office, "invoices", receiver, terms, store);
+        return new Dispatcher(office, "invoices", receiver, options, store);
     }
 
     /** Time passes at once when the test's thread sleeps; other threads sleep until interrupted. */

@@ -7,7 +7,7 @@ import io.doudou.broker.Delivery;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
 import io.doudou.broker.Publisher;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.codec.Cardinality;
 import io.doudou.codec.Codec;
 import io.doudou.codec.FieldKind;
@@ -55,7 +55,7 @@ class EncodedEventsTest {
                         .on("texts", deliveries::add);
         try (var broker = Broker.inMemory(Ticker.system(), new Random(1))) {
             for (var each : listeners.list()) {
-                broker.subscribe(each.topic(), each.receiver(), Terms.alone());
+                broker.subscribe(each.topic(), each.receiver(), SubscriptionOptions.defaults());
             }
             var shape = SHAPES.topic("texts").orElseThrow();
             Publisher.encoded(broker, "texts", TEXT, codec, shape).publish("Jürgen");

@@ -6,7 +6,7 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
 import io.doudou.time.Ticker;
@@ -45,13 +45,13 @@ class MemoryBrokerTest {
 
     @Test
     void theRetryDelayDoublesUpToItsLimitAndHalfOfItIsJitter() throws Exception {
-        var terms =
-                Terms.alone()
+        var options =
+                SubscriptionOptions.defaults()
                         .attempts(6)
                         .timeLimit(HOUR)
                         .backoff(SECOND, Duration.ofSeconds(4))
                         .drain(Duration.ZERO);
-        broker.subscribe("orders", this::refuse, terms);
+        broker.subscribe("orders", this::refuse, options);
         broker.publish("orders", Message.of("7"));
         var start = ticker.now();
         for (int full : new int[] {1, 2, 4, 4, 4}) {
@@ -67,9 +67,11 @@ class MemoryBrokerTest {
 
     @Test
     void anAttemptIsInterruptedWhenItsTimeIsOver() throws Exception {
-        broker.subscribe("orders.dead", received::add, Terms.alone());
+        broker.subscribe("orders.dead", received::add, SubscriptionOptions.defaults());
         broker.subscribe(
-                "orders", this::hold, Terms.alone().attempts(1).timeLimit(Duration.ofMinutes(3)));
+                "orders",
+                this::hold,
+                SubscriptionOptions.defaults().attempts(1).timeLimit(Duration.ofMinutes(3)));
         broker.publish("orders", Message.of("7"));
         begun.await();
         ticker.awaitSleepers(2);
@@ -83,7 +85,7 @@ class MemoryBrokerTest {
 
     @Test
     void aReceiverThatEndsInTimeIsNotInterruptedLater() throws Exception {
-        var terms = Terms.alone().timeLimit(SECOND);
+        var options = SubscriptionOptions.defaults().timeLimit(SECOND);
         var interrupts = new AtomicLong();
         broker.subscribe(
                 "orders",
@@ -92,7 +94,7 @@ class MemoryBrokerTest {
                     interrupts.addAndGet(Thread.currentThread().isInterrupted() ? 1 : 0);
                     received.add(delivery);
                 },
-                terms);
+                options);
         for (int i = 0; i < 100; i++) {
             broker.publish("orders", Message.of("" + i));
         }
@@ -104,8 +106,12 @@ class MemoryBrokerTest {
 
     @Test
     void aPublisherTimesOutAfterFiveSecondsAndItsMessageIsNotDelivered() throws Exception {
-        broker.subscribe("orders", received::add, Terms.alone());
-        var slow = broker.subscribe("orders", this::hold, Terms.alone().waiting(1).timeLimit(HOUR));
+        broker.subscribe("orders", received::add, SubscriptionOptions.defaults());
+        var slow =
+                broker.subscribe(
+                        "orders",
+                        this::hold,
+                        SubscriptionOptions.defaults().waiting(1).timeLimit(HOUR));
         broker.publish("orders", Message.of("0"));
         begun.await();
         broker.publish("orders", Message.of("1"));
@@ -136,7 +142,7 @@ class MemoryBrokerTest {
                             gate.await();
                             received.add(delivery);
                         },
-                        Terms.alone().timeLimit(HOUR).drain(SECOND));
+                        SubscriptionOptions.defaults().timeLimit(HOUR).drain(SECOND));
         for (int i = 0; i < 10; i++) {
             broker.publish("orders", Message.of("" + i));
         }
@@ -157,7 +163,7 @@ class MemoryBrokerTest {
                             awaitUninterruptibly(gate);
                             received.add(delivery);
                         },
-                        Terms.alone().timeLimit(HOUR).drain(SECOND));
+                        SubscriptionOptions.defaults().timeLimit(HOUR).drain(SECOND));
         broker.publish("orders", Message.of("7"));
         begun.await();
         var closing = Thread.ofVirtual().start(subscription::close);
@@ -181,7 +187,7 @@ class MemoryBrokerTest {
                         seen.incrementAndGet();
                         all.countDown();
                     },
-                    Terms.alone().waiting(100));
+                    SubscriptionOptions.defaults().waiting(100));
             var message = Message.of("7");
             long most = 0;
             for (int i = 0; i < count; i++) {

@@ -3,7 +3,7 @@ package io.doudou.kafka;
 import io.doudou.broker.Dispatcher.Result;
 import io.doudou.broker.Message;
 import io.doudou.broker.MessageBudget;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.kafka.PartitionBacklog.Item;
 import io.doudou.time.Ticker;
 
@@ -66,9 +66,9 @@ final class Backlog {
      *
      * @param budget the memory limit that all subscriptions share
      */
-    Backlog(Terms terms, MessageBudget budget, Ticker ticker) {
-        this.concurrency = terms.concurrency();
-        this.messagesMax = Math.max(Math.min(terms.waitingMax(), MESSAGES_MAX), 2 * concurrency);
+    Backlog(SubscriptionOptions options, MessageBudget budget, Ticker ticker) {
+        this.concurrency = options.concurrency();
+        this.messagesMax = Math.max(Math.min(options.waitingMax(), MESSAGES_MAX), 2 * concurrency);
         this.budget = budget;
         this.ticker = ticker;
     }

@@ -43,11 +43,15 @@ final class ClientProperties {
                             "allow.auto.create.topics",
                             Set.of("false"),
                             "the broker creates topics, with GDD_KAFKA_PARTITIONS"),
-                    new Rule("group.id", Set.of(), "each subscription names its group in Terms"),
+                    new Rule(
+                            "group.id",
+                            Set.of(),
+                            "each subscription names its group in SubscriptionOptions"),
                     new Rule(
                             "auto.offset.reset",
                             Set.of("earliest"),
-                            "waiting messages could be skipped; Terms says where a queue begins"),
+                            "waiting messages could be skipped; SubscriptionOptions says where a"
+                                + " queue begins"),
                     new Rule("key.serializer", Set.of(), BYTES),
                     new Rule("value.serializer", Set.of(), BYTES),
                     new Rule("key.deserializer", Set.of(), BYTES),

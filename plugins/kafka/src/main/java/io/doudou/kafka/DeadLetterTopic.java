@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.DeadLetterStore;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 import io.doudou.task.Worker;
 
@@ -62,12 +62,12 @@ final class DeadLetterTopic implements DeadLetterStore, AutoCloseable {
     DeadLetterTopic(
             Cluster cluster,
             String topic,
-            Terms terms,
+            SubscriptionOptions options,
             Function<Message, Optional<ConsumerRecord<byte[], byte[]>>> originals) {
         this.cluster = cluster;
         this.topic = topic;
-        this.queue = terms.queue();
-        this.deadTopic = terms.deadLetterName().orElse(DeadLetter.topic(topic));
+        this.queue = options.queue();
+        this.deadTopic = options.deadLetterName().orElse(DeadLetter.topic(topic));
         this.group = cluster.topics().group(topic, queue.orElse("")) + ":dead-letters";
         this.originals = originals;
         cluster.topics().useForDeadLetters(deadTopic);
@@ -144,7 +144,7 @@ final class DeadLetterTopic implements DeadLetterStore, AutoCloseable {
     }
 
     private String missingRight() {
-        return "the user of Kafka lacks permissions on the topic %s: it needs Write, and Create unless the topic exists; or name another topic with Terms.deadLetters"
+        return "the user of Kafka lacks permissions on the topic %s: it needs Write, and Create unless the topic exists; or name another topic with SubscriptionOptions.deadLetters"
                 .formatted(name());
     }
 

@@ -1,6 +1,6 @@
 package io.doudou.kafka;
 
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 
 import org.apache.kafka.clients.consumer.Consumer;
@@ -48,7 +48,7 @@ final class GroupPosition implements Position {
 
     private final Cluster cluster;
     private final String topic;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final String group;
     private final Backlog backlog;
     private final CrashMarks marks;
@@ -74,15 +74,15 @@ final class GroupPosition implements Position {
     GroupPosition(
             Cluster cluster,
             String topic,
-            Terms terms,
+            SubscriptionOptions options,
             Backlog backlog,
             CrashMarks marks,
             HandOver handOver) {
-        var queue = terms.queue().orElseThrow();
+        var queue = options.queue().orElseThrow();
         this.cluster = cluster;
         this.topic = topic;
-        this.terms = terms;
-        this.group = terms.isExactName() ? queue : cluster.topics().group(topic, queue);
+        this.options = options;
+        this.group = options.isExactName() ? queue : cluster.topics().group(topic, queue);
         this.backlog = backlog;
         this.marks = marks;
         this.handOver = handOver;
@@ -95,13 +95,13 @@ final class GroupPosition implements Position {
 
     @Override
     public void begin() {
-        starts = cluster.offsets().startGroup(topic, group, terms.start());
+        starts = cluster.offsets().startGroup(topic, group, options.start());
         topicId = cluster.topics().find(topic).id();
     }
 
     @Override
     public Consumer<byte[], byte[]> newConsumer() {
-        var twice = terms.timeLimit().multipliedBy(2);
+        var twice = options.timeLimit().multipliedBy(2);
         return cluster.clients()
                 .consumer(group, twice.compareTo(HAND_OVER_MIN) > 0 ? twice : HAND_OVER_MIN);
     }

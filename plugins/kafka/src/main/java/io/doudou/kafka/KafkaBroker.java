@@ -78,10 +78,10 @@ public final class KafkaBroker implements Broker {
      * @throws io.doudou.fault.Unreachable when the login is refused or permissions are missing
      */
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         subscriptions.requireOpen(topic);
         var subscription =
-                new LogSubscription(cluster, topic, receiver, terms, subscriptions::remove);
+                new LogSubscription(cluster, topic, receiver, options, subscriptions::remove);
         subscriptions.add(subscription);
         subscription.start();
         return subscription;

@@ -7,8 +7,8 @@ import io.doudou.broker.Dispatcher.Result;
 import io.doudou.broker.MessageBudget;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.SubscriptionStatus;
-import io.doudou.broker.Terms;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.ServiceException;
 import io.doudou.kafka.PartitionBacklog.Item;
@@ -42,7 +42,7 @@ final class LogSubscription implements Subscription {
 
     private final Cluster cluster;
     private final String topic;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final Consumer<LogSubscription> ended;
     private final Backlog backlog;
     private final CrashMarks marks;
@@ -63,24 +63,25 @@ final class LogSubscription implements Subscription {
             Cluster cluster,
             String topic,
             Receiver receiver,
-            Terms terms,
+            SubscriptionOptions options,
             Consumer<LogSubscription> ended) {
         this.cluster = cluster;
         this.topic = topic;
-        this.terms = terms;
+        this.options = options;
         this.ended = ended;
-        this.backlog = new Backlog(terms, MessageBudget.ofMemory(), cluster.ticker());
+        this.backlog = new Backlog(options, MessageBudget.ofMemory(), cluster.ticker());
         this.marks = new CrashMarks(backlog, cluster.suspectTurn(), cluster.ticker());
-        this.store = new DeadLetterTopic(cluster, topic, terms, backlog::record);
+        this.store = new DeadLetterTopic(cluster, topic, options, backlog::record);
         this.position =
-                terms.queue().isEmpty()
-                        ? new OwnPosition(cluster, topic, terms, backlog)
+                options.queue().isEmpty()
+                        ? new OwnPosition(cluster, topic, options, backlog)
                         : new GroupPosition(
-                                cluster, topic, terms, backlog, marks, this::endDeliveries);
+                                cluster, topic, options, backlog, marks, this::endDeliveries);
         this.reader = new LogReader(cluster, topic, backlog, position, this::end);
         begin(reader, store);
         var office = new Courier.Office(store::copy, cluster.ticker(), cluster.random());
-        this.dispatcher = new Dispatcher(office, topic, new RecordReceiver(receiver), terms, store);
+        this.dispatcher =
+                new Dispatcher(office, topic, new RecordReceiver(receiver), options, store);
     }
 
     private static void begin(LogReader reader, DeadLetterTopic store) {
@@ -96,7 +97,7 @@ final class LogSubscription implements Subscription {
     }
 
     void start() {
-        for (int i = 0; i < terms.concurrency(); i++) {
+        for (int i = 0; i < options.concurrency(); i++) {
             var number = i;
             delivering.add(
                     cluster.workers().create("kafka-delivery-" + topic, () -> deliverNext(number)));
@@ -139,7 +140,7 @@ final class LogSubscription implements Subscription {
     /** Attempts that are running finish; messages that wait for a retry are handed back. */
     private void endDeliveries(Collection<TopicPartition> partitions) throws InterruptedException {
         if (isClosed.get()) {
-            var _ = backlog.awaitIdle(partitions, terms.drain().plus(INTERRUPT_TIMEOUT));
+            var _ = backlog.awaitIdle(partitions, options.drain().plus(INTERRUPT_TIMEOUT));
             return;
         }
         while (!backlog.awaitIdle(partitions, RECALL_INTERVAL)) {
@@ -192,7 +193,7 @@ final class LogSubscription implements Subscription {
         dispatcher.end();
         store.close();
         var isReceiver = dispatcher.isReceiver();
-        if (isReceiver || terms.queue().isPresent()) {
+        if (isReceiver || options.queue().isPresent()) {
             backlog.stop();
             reader.finish();
             dispatcher.close();
@@ -206,7 +207,7 @@ final class LogSubscription implements Subscription {
 
     private void awaitEnd() {
         try {
-            if (!reader.worker().join(terms.drain())) {
+            if (!reader.worker().join(options.drain())) {
                 abandon();
                 if (!reader.worker().join(CLOSE_TIMEOUT)) {
                     reader.worker().close();

@@ -1,6 +1,6 @@
 package io.doudou.kafka;
 
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.common.TopicPartition;
@@ -14,7 +14,7 @@ final class OwnPosition implements Position {
 
     private final Cluster cluster;
     private final String topic;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final Backlog backlog;
     private Uuid topicId = Uuid.ZERO_UUID;
     private boolean isRestarting;
@@ -22,16 +22,16 @@ final class OwnPosition implements Position {
     /** The offsets at which closing stops. */
     private Map<TopicPartition, Long> ends = Map.of();
 
-    OwnPosition(Cluster cluster, String topic, Terms terms, Backlog backlog) {
+    OwnPosition(Cluster cluster, String topic, SubscriptionOptions options, Backlog backlog) {
         this.cluster = cluster;
         this.topic = topic;
-        this.terms = terms;
+        this.options = options;
         this.backlog = backlog;
     }
 
     @Override
     public void begin() {
-        cluster.offsets().start(topic, terms.start()).forEach(backlog::assign);
+        cluster.offsets().start(topic, options.start()).forEach(backlog::assign);
         topicId = cluster.topics().find(topic).id();
     }
 

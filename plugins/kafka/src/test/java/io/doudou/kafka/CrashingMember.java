@@ -1,7 +1,7 @@
 package io.doudou.kafka;
 
 import io.doudou.broker.Delivery;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.option.Settings;
 
 import java.io.IOException;
@@ -32,7 +32,7 @@ final class CrashingMember {
                         .with(KafkaOptions.PREFIX, arguments[1])
                         .with(KafkaOptions.SESSION, Duration.ofSeconds(1));
         KafkaServer.broker(settings)
-                .subscribe("orders", CrashingMember::receive, Terms.queue("billing"));
+                .subscribe("orders", CrashingMember::receive, SubscriptionOptions.queue("billing"));
         System.in.readAllBytes();
         Runtime.getRuntime().halt(0);
     }

@@ -15,7 +15,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
 import io.doudou.broker.Subscription;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Malformed;
 import io.doudou.option.Settings;
 
@@ -56,7 +56,7 @@ class KafkaDeadLettersTest {
         var record = new ProducerRecord<>(other.name("orders"), key, new byte[] {'b', 'a', 'd'});
         record.headers().add("trace", new byte[] {1, (byte) 255});
         try (var broker = broker(settings)) {
-            broker.subscribe("orders", this::refuseBad, Terms.queue("billing"));
+            broker.subscribe("orders", this::refuseBad, SubscriptionOptions.queue("billing"));
             other.send(record);
             var dead = other.read("orders.dead", 1).getFirst();
             assertThat(dead.key()).isEqualTo(key);
@@ -67,7 +67,9 @@ class KafkaDeadLettersTest {
     @Test
     void aRecordThatIsTooLargeForAMessageIsADeadLetter() throws Exception {
         try (var broker = broker(settings)) {
-            var billing = broker.subscribe("orders", this::refuseBad, Terms.queue("billing"));
+            var billing =
+                    broker.subscribe(
+                            "orders", this::refuseBad, SubscriptionOptions.queue("billing"));
             other.send("orders", 0, "x".repeat(Message.BODY_BYTES_MAX + 1), "next");
             eventually(() -> got.contains("next"));
             assertThat(other.read("orders.dead", 1).getFirst().value())
@@ -89,7 +91,9 @@ class KafkaDeadLettersTest {
                 server.settings("guest", "right")
                         .with(KafkaOptions.PREFIX, settings.get(KafkaOptions.PREFIX));
         try (var broker = broker(guest)) {
-            var billing = broker.subscribe("orders", this::refuseBad, Terms.queue("billing"));
+            var billing =
+                    broker.subscribe(
+                            "orders", this::refuseBad, SubscriptionOptions.queue("billing"));
             assertThat(failure(billing)).contains(other.name("orders.dead"), "Write");
             other.send("orders", 0, "first", "bad", "behind");
             eventually(() -> failure(billing).contains("partition 0, offset 1"));
@@ -109,10 +113,14 @@ class KafkaDeadLettersTest {
     @Test
     void aDeadLetterThatIsTooLargeForItsTopicHoldsItsPartitionUntilItFits() throws Exception {
         server.createTopic(settings, "failed", Map.of("max.message.bytes", "10000"));
-        var terms = Terms.queue("billing").deadLetters("failed").concurrency(3).waiting(5);
+        var options =
+                SubscriptionOptions.queue("billing")
+                        .deadLetters("failed")
+                        .concurrency(3)
+                        .waiting(5);
         var behind = IntStream.range(0, 30).mapToObj(number -> "" + number).toList();
         try (var broker = broker(settings)) {
-            var billing = broker.subscribe("orders", this::refuseBad, terms);
+            var billing = broker.subscribe("orders", this::refuseBad, options);
             other.send("orders", 0, "bad" + "x".repeat(20_000));
             other.send("orders", 0, behind.toArray(String[]::new));
             eventually(() -> failure(billing).contains("partition 0, offset 0"));
@@ -134,7 +142,7 @@ class KafkaDeadLettersTest {
     @Test
     void aRecordThatCrashesItsProcessIsADeadLetterAndTheOthersAreHandled() throws Exception {
         try (var broker = broker(settings)) {
-            broker.subscribe("orders", _ -> {}, Terms.queue("billing")).close();
+            broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("billing")).close();
             other.send("orders", 0, "1", "2", CrashingMember.FATAL, "3");
             other.send("orders", 1, "4", "5");
             var unhandled = new HashSet<>(Set.of("1", "2", "3", "4", "5"));

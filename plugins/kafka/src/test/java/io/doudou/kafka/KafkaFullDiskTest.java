@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 
@@ -35,7 +35,7 @@ class KafkaFullDiskTest {
             broker.subscribe(
                     "orders",
                     each -> got.add(each.message().header("Number").orElseThrow()),
-                    Terms.queue("billing"));
+                    SubscriptionOptions.queue("billing"));
             var stored = new ArrayList<String>();
             assertThat(publishUntilRefused(broker, stored))
                     .isInstanceOf(Unknown.class)

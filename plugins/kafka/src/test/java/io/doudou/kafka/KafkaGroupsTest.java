@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.broker.Receiver;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
@@ -51,7 +51,11 @@ class KafkaGroupsTest {
         var group = other.name("billing");
         other.commit(group, "orders", new OffsetAndMetadata(2));
         try (var broker = broker(settings)) {
-            var got = received(broker, "orders", Terms.exactQueue(group).fromBeginning());
+            var got =
+                    received(
+                            broker,
+                            "orders",
+                            SubscriptionOptions.exactQueue(group).fromBeginning());
             assertThat(List.of(got.take(), got.take())).containsExactly("2", "3");
         }
         assertThat(server.committed(settings, "billing")).isEqualTo(4);
@@ -62,12 +66,12 @@ class KafkaGroupsTest {
     void aGroupThatReadsOneTopicBeginsAnotherWithItsNextMessage() throws Exception {
         other.create("returns", 1);
         other.send("returns", 0, "earlier");
-        var terms = Terms.exactQueue(other.name("billing"));
+        var options = SubscriptionOptions.exactQueue(other.name("billing"));
         try (var broker = broker(settings)) {
-            var orders = received(broker, "orders", terms);
+            var orders = received(broker, "orders", options);
             other.send("orders", 0, "order");
             assertThat(orders.take()).isEqualTo("order");
-            var returns = received(broker, "returns", terms);
+            var returns = received(broker, "returns", options);
             other.send("returns", 0, "next");
             assertThat(returns.take()).isEqualTo("next");
         }
@@ -83,10 +87,10 @@ class KafkaGroupsTest {
         }
         var starts =
                 Map.of(
-                        Terms.queue("all").fromBeginning(), 3,
-                        Terms.alone().fromBeginning(), 3,
-                        Terms.queue("recent").from(now.minusSeconds(2)), 2,
-                        Terms.alone().from(now.minusSeconds(1)), 1);
+                        SubscriptionOptions.queue("all").fromBeginning(), 3,
+                        SubscriptionOptions.defaults().fromBeginning(), 3,
+                        SubscriptionOptions.queue("recent").from(now.minusSeconds(2)), 2,
+                        SubscriptionOptions.defaults().from(now.minusSeconds(1)), 1);
         try (var broker = broker(settings)) {
             for (var start : starts.entrySet()) {
                 assertThat(received(broker, "orders", start.getKey()).take())
@@ -100,7 +104,8 @@ class KafkaGroupsTest {
         var allowed = new Semaphore(1);
         try (var broker = broker(settings)) {
             var billing =
-                    broker.subscribe("orders", _ -> allowed.acquire(), Terms.queue("billing"));
+                    broker.subscribe(
+                            "orders", _ -> allowed.acquire(), SubscriptionOptions.queue("billing"));
             other.send("orders", 0, "1", "2");
             other.send("orders", 1, "3", "4");
             eventually(() -> billing.backlog().orElseThrow() == 3);
@@ -121,7 +126,8 @@ class KafkaGroupsTest {
                     handled.add(each.message().text());
                 };
         try (var broker = broker(settings)) {
-            broker.subscribe("orders", receiver, Terms.queue("billing").concurrency(2));
+            broker.subscribe(
+                    "orders", receiver, SubscriptionOptions.queue("billing").concurrency(2));
             for (var text : List.of("b1", "a1", "a2", "a3", "b2", "b3")) {
                 other.send(other.record("orders", 0, text.substring(0, 1), text));
             }
@@ -157,7 +163,7 @@ class KafkaGroupsTest {
                     broker.subscribe(
                             "orders",
                             each -> got.add(each.message().text()),
-                            Terms.queue("billing"));
+                            SubscriptionOptions.queue("billing"));
             assertThat(got.take()).isEqualTo("waiting");
             assertThat(billing.deadLetters().orElseThrow().replay(_ -> true).handled()).isOne();
             assertThat(got).containsExactly("dead");
@@ -175,7 +181,8 @@ class KafkaGroupsTest {
         var mirrored = new OffsetAndMetadata(2, Uuid.randomUuid().toString());
         other.commit(other.name("orders:billing"), "orders", mirrored);
         try (var broker = broker(settings)) {
-            assertThat(received(broker, "orders", Terms.queue("billing")).take()).isEqualTo("2");
+            assertThat(received(broker, "orders", SubscriptionOptions.queue("billing")).take())
+                    .isEqualTo("2");
         }
     }
 
@@ -183,7 +190,7 @@ class KafkaGroupsTest {
     void recordsOfAbortedTransactionsAreNotDelivered() throws Exception {
         try (var broker = broker(settings);
                 var producer = other.producer(Map.of("transactional.id", other.name("shop")))) {
-            var got = received(broker, "orders", Terms.queue("billing"));
+            var got = received(broker, "orders", SubscriptionOptions.queue("billing"));
             producer.initTransactions();
             producer.beginTransaction();
             producer.send(other.record("orders", 0, "7", "aborted")).get();
@@ -217,10 +224,10 @@ class KafkaGroupsTest {
                     }
                 };
         try (var broker = broker(settings)) {
-            broker.subscribe("accounts", first, Terms.queue("store"));
+            broker.subscribe("accounts", first, SubscriptionOptions.queue("store"));
             other.send("accounts", 1, "v1", "v2", "v3");
             isBusy.await();
-            broker.subscribe("accounts", second, Terms.queue("store"));
+            broker.subscribe("accounts", second, SubscriptionOptions.queue("store"));
             eventually(() -> written.contains("v3"));
         }
         assertThat(written).isEqualTo(List.of("v1", "v2", "v3"));

@@ -7,7 +7,7 @@ import static io.doudou.testkit.Messaging.receivedSet;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Unreachable;
 import io.doudou.kafka.KafkaOptions.Login;
 import io.doudou.option.Settings;
@@ -41,7 +41,7 @@ class KafkaLoginsTest {
     void usersLogInBySaltedHashes() throws Exception {
         setPassword(ScramMechanism.SCRAM_SHA_512, "a \"quoted\" \\ one");
         try (var broker = broker(login(Login.SCRAM_SHA_512, "a \"quoted\" \\ one"))) {
-            var got = receivedSet(broker, "orders", Terms.alone());
+            var got = receivedSet(broker, "orders", SubscriptionOptions.defaults());
             broker.publish("orders", Message.of("1"));
             eventually(() -> got.contains("1"));
         }
@@ -61,7 +61,7 @@ class KafkaLoginsTest {
         var samePrefix = settings.with(KafkaOptions.PREFIX, login.get(KafkaOptions.PREFIX));
         try (var broker = broker(login);
                 var publisher = broker(samePrefix)) {
-            var got = receivedSet(broker, "orders", Terms.alone());
+            var got = receivedSet(broker, "orders", SubscriptionOptions.defaults());
             publisher.publish("orders", Message.of("before"));
             eventually(() -> got.contains("before"));
             setPassword(ScramMechanism.SCRAM_SHA_256, "another");
@@ -124,7 +124,7 @@ class KafkaLoginsTest {
 
     private static void assertExchanges(Settings login) {
         try (var broker = broker(login)) {
-            var got = receivedSet(broker, "orders", Terms.queue("billing"));
+            var got = receivedSet(broker, "orders", SubscriptionOptions.queue("billing"));
             broker.publish("orders", Message.of("1"));
             eventually(() -> got.contains("1"));
         }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.call.CallScope;
 import io.doudou.codec.JsonCodec;
 import io.doudou.option.Settings;
@@ -60,7 +60,10 @@ class KafkaRecordsTest {
     @Test
     void aForeignRecordIsAMessageWithItsKeyAndHeaders() throws Exception {
         try (var broker = broker(settings)) {
-            broker.subscribe("orders", each -> got.add(each.message()), Terms.queue("billing"));
+            broker.subscribe(
+                    "orders",
+                    each -> got.add(each.message()),
+                    SubscriptionOptions.queue("billing"));
             var record = new ProducerRecord<>(topic, "7", "body");
             record.headers().add("City", CITY.getBytes(StandardCharsets.UTF_8));
             send(record);
@@ -76,7 +79,8 @@ class KafkaRecordsTest {
                 var broker = broker(settings)) {
             other.create("orders", 3);
             other.send("orders", 2, "earlier");
-            broker.subscribe("orders", each -> got.add(each.message()), Terms.alone());
+            broker.subscribe(
+                    "orders", each -> got.add(each.message()), SubscriptionOptions.defaults());
             send(new ProducerRecord<>(topic, 2, 1_700_000_000_123L, "7", "body"));
             var message = got.take();
             assertThat(message.partition()).isEqualTo(2);
@@ -89,7 +93,8 @@ class KafkaRecordsTest {
     void aTombstoneIsMarkedAndStaysOneWhenItIsPublished() throws Exception {
         try (var other = new OtherProgram(settings);
                 var broker = broker(settings)) {
-            broker.subscribe("orders", each -> got.add(each.message()), Terms.alone());
+            broker.subscribe(
+                    "orders", each -> got.add(each.message()), SubscriptionOptions.defaults());
             send(new ProducerRecord<>(topic, "7", null));
             send(new ProducerRecord<>(topic, "7", ""));
             var tombstone = got.take();
@@ -106,7 +111,8 @@ class KafkaRecordsTest {
     void theMetadataOfACallMakesNoTombstoneAndNoDeadLetter() throws Exception {
         var caller = CallScope.NONE.with("Message-Tombstone", "true").with("Message-Omitted", "so");
         try (var broker = broker(settings)) {
-            broker.subscribe("orders", each -> got.add(each.message()), Terms.alone());
+            broker.subscribe(
+                    "orders", each -> got.add(each.message()), SubscriptionOptions.defaults());
             caller.call(
                     () -> {
                         broker.publish("orders", Message.of(""));
@@ -121,7 +127,9 @@ class KafkaRecordsTest {
         var events = new LinkedBlockingQueue<Map<String, String>>();
         var typed = Listeners.none().json("orders", JsonCodec.TEXTS, events::add).list().getFirst();
         try (var broker = broker(settings)) {
-            var billing = broker.subscribe("orders", typed.receiver(), Terms.queue("billing"));
+            var billing =
+                    broker.subscribe(
+                            "orders", typed.receiver(), SubscriptionOptions.queue("billing"));
             send(new ProducerRecord<>(topic, "7", null));
             send(new ProducerRecord<>(topic, "7", "{\"id\":\"7\"}"));
             assertThat(events.take()).isEqualTo(Map.of("id", "7"));

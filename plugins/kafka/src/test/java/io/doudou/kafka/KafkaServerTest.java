@@ -12,7 +12,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
@@ -54,7 +54,7 @@ class KafkaServerTest {
                                                 each.message().header(Message.KEY).orElseThrow(),
                                                 _ -> new LinkedBlockingQueue<>())
                                         .add(Integer.parseInt(each.message().text())),
-                        Terms.queue("billing"));
+                        SubscriptionOptions.queue("billing"));
             }
             for (int i = 0; i < 200; i++) {
                 broker.publish("orders", Message.of("" + i).with(Message.KEY, "order " + i % 10));
@@ -73,8 +73,8 @@ class KafkaServerTest {
         var shouldStop = new AtomicBoolean();
         try (var broker = broker(settings);
                 var publisher = broker(settings)) {
-            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
-            var alone = receivedSet(broker, "orders", Terms.alone());
+            var shared = receivedSet(broker, "orders", SubscriptionOptions.queue("billing"));
+            var alone = receivedSet(broker, "orders", SubscriptionOptions.defaults());
             var publishing = Thread.ofVirtual().start(() -> publish(publisher, stored, shouldStop));
             eventually(() -> stored.size() >= 200);
             server.kill();
@@ -103,7 +103,7 @@ class KafkaServerTest {
     @Test
     void anotherMemberGetsWhatAKilledOneHasNotAcknowledged() throws Exception {
         try (var broker = broker(settings)) {
-            broker.subscribe("orders", _ -> {}, Terms.queue("billing")).close();
+            broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("billing")).close();
             for (var text : List.of("1", "2", StuckMember.STUCK, "4")) {
                 broker.publish("orders", Message.of(text));
             }
@@ -116,7 +116,7 @@ class KafkaServerTest {
                 member.destroyForcibly().waitFor();
             }
             assertThat(server.committed(settings, "orders:billing")).isEqualTo(2);
-            var got = received(broker, "orders", Terms.queue("billing"));
+            var got = received(broker, "orders", SubscriptionOptions.queue("billing"));
             assertThat(List.of(got.take(), got.take())).containsExactly(StuckMember.STUCK, "4");
         }
     }
@@ -140,7 +140,7 @@ class KafkaServerTest {
      */
     private List<Duration> publishToAServerThatHangs(Duration deadline) throws Exception {
         try (var broker = broker(settings)) {
-            broker.subscribe("subscribed", _ -> {}, Terms.alone()).close();
+            broker.subscribe("subscribed", _ -> {}, SubscriptionOptions.defaults()).close();
             broker.publish("published", Message.of("1"));
             var times = new ArrayList<Duration>();
             server.signal("STOP");
@@ -170,7 +170,7 @@ class KafkaServerTest {
     void aMessageThatIsTooLargeForItsTopicIsRefusedAndTheNextOneIsStored() throws Exception {
         server.createTopic(settings, "orders", Map.of("max.message.bytes", "10000"));
         try (var broker = broker(settings)) {
-            var got = received(broker, "orders", Terms.alone());
+            var got = received(broker, "orders", SubscriptionOptions.defaults());
             assertThatThrownBy(() -> broker.publish("orders", Message.of(new byte[20_000])))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessageContainingAll("orders", "size");
@@ -182,12 +182,12 @@ class KafkaServerTest {
     @Test
     void noMessageInPartitionsThatAreAddedLaterIsLost() throws Exception {
         try (var broker = broker(settings)) {
-            var alone = receivedSet(broker, "orders", Terms.alone());
-            broker.subscribe("orders", _ -> {}, Terms.queue("billing")).close();
+            var alone = receivedSet(broker, "orders", SubscriptionOptions.defaults());
+            broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("billing")).close();
             server.addPartitions(settings, "orders", 8);
             var first = publishWithKeys("first");
-            var late = receivedSet(broker, "orders", Terms.alone());
-            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
+            var late = receivedSet(broker, "orders", SubscriptionOptions.defaults());
+            var shared = receivedSet(broker, "orders", SubscriptionOptions.queue("billing"));
             eventually(() -> alone.containsAll(first) && shared.containsAll(first));
             var second = publishWithKeys("second");
             eventually(() -> late.containsAll(second));
@@ -212,8 +212,8 @@ class KafkaServerTest {
     @Test
     void noMessageOfARecreatedTopicIsLost() throws Exception {
         try (var broker = broker(settings)) {
-            var alone = receivedSet(broker, "orders", Terms.alone());
-            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
+            var alone = receivedSet(broker, "orders", SubscriptionOptions.defaults());
+            var shared = receivedSet(broker, "orders", SubscriptionOptions.queue("billing"));
             for (int round = 0; round < 3; round++) {
                 var text = "message " + round;
                 eventually(() -> isPublished(broker, "orders", text));
@@ -226,12 +226,12 @@ class KafkaServerTest {
     @Test
     void anEncryptedLoginWorksAndAWrongPasswordEndsTheStart() throws Exception {
         try (var broker = broker(server.settings("shop", "right"))) {
-            var got = received(broker, "orders", Terms.alone());
+            var got = received(broker, "orders", SubscriptionOptions.defaults());
             broker.publish("orders", Message.of("1"));
             assertThat(got.take()).isEqualTo("1");
         }
         try (var broker = broker(server.settings("shop", "wrong"))) {
-            assertThatThrownBy(() -> received(broker, "orders", Terms.alone()))
+            assertThatThrownBy(() -> received(broker, "orders", SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("GDD_KAFKA_USER")
                     .hasMessageNotContaining("wrong");
@@ -244,7 +244,7 @@ class KafkaServerTest {
     @Test
     void aUserWithoutRightsIsToldSo() {
         try (var broker = broker(server.settings("guest", "right"))) {
-            assertThatThrownBy(() -> received(broker, "orders", Terms.alone()))
+            assertThatThrownBy(() -> received(broker, "orders", SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("lacks permissions");
             assertThatThrownBy(() -> broker.publish("orders", Message.of("1")))

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.codec.JsonCodec;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
@@ -48,7 +48,7 @@ class SpringKafkaTest {
                     broker.subscribe(
                             "shop.orders",
                             billing.list().getFirst().receiver(),
-                            Terms.exactQueue("billing").fromBeginning());
+                            SubscriptionOptions.exactQueue("billing").fromBeginning());
 
             shop.await(
                     () ->

@@ -1,6 +1,6 @@
 package io.doudou.kafka;
 
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.option.Settings;
 
 import java.io.IOException;
@@ -33,7 +33,9 @@ final class StuckMember {
                         .with(KafkaOptions.SESSION, Duration.ofSeconds(10));
         KafkaServer.broker(settings)
                 .subscribe(
-                        "orders", each -> receive(each.message().text()), Terms.queue("billing"));
+                        "orders",
+                        each -> receive(each.message().text()),
+                        SubscriptionOptions.queue("billing"));
         System.in.readAllBytes();
         Runtime.getRuntime().halt(0);
     }

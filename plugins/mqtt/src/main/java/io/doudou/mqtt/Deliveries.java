@@ -7,8 +7,8 @@ import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Dispatcher.Result;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.SubscriptionStatus;
-import io.doudou.broker.Terms;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.ServiceException;
 import io.doudou.time.Ticker;
@@ -66,10 +66,10 @@ final class Deliveries {
             String topic,
             String requeueTopic,
             Receiver receiver,
-            Terms terms,
+            SubscriptionOptions options,
             Courier.Office office,
             RetainedDeadLetters store) {
-        var bounded = terms.waiting(Math.min(terms.waitingMax(), WAITING_MAX));
+        var bounded = options.waiting(Math.min(options.waitingMax(), WAITING_MAX));
         var guarded = DeadLetter.isTopic(topic) ? receiver : withoutStandIns(receiver);
         this.broker = broker;
         this.requeueTopic = requeueTopic;

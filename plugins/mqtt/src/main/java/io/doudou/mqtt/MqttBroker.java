@@ -146,17 +146,17 @@ public final class MqttBroker implements Broker {
     }
 
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         requireValidTopic(topic);
-        terms.deadLetterName().ifPresent(this::requireValidTopic);
-        if (terms.start().isPresent()) {
+        options.deadLetterName().ifPresent(this::requireValidTopic);
+        if (options.start().isPresent()) {
             throw new IllegalArgumentException(
                     "a subscription of %s cannot start at an earlier message, because MQTT keeps no history"
                             .formatted(topic));
         }
         var subscription =
                 new SessionSubscription(
-                        this, settings, newId(), topic, receiver, terms, office, ticker, workers);
+                        this, settings, newId(), topic, receiver, options, office, ticker, workers);
         subscription.begin();
         subscriptions.add(subscription);
         return subscription;

@@ -2,7 +2,7 @@ package io.doudou.mqtt;
 
 import io.doudou.broker.DeadLetterStore;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
@@ -74,14 +74,14 @@ final class RetainedDeadLetters implements DeadLetterStore {
             MqttBroker broker,
             Settings settings,
             String topic,
-            Terms terms,
+            SubscriptionOptions options,
             Ticker ticker,
             RandomGenerator random) {
-        var queue = QueueTopics.level(terms.queue().orElse(""));
+        var queue = QueueTopics.level(options.queue().orElse(""));
         this.broker = broker;
         this.settings = settings;
         this.root =
-                terms.deadLetterName()
+                options.deadLetterName()
                         .orElse("doudou/dead/" + queue + "/" + QueueTopics.level(topic));
         this.ticker = ticker;
         this.random = random;

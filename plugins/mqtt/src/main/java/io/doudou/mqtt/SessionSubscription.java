@@ -6,8 +6,8 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Reception;
 import io.doudou.broker.Subscription;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.SubscriptionStatus;
-import io.doudou.broker.Terms;
 import io.doudou.fault.ServiceException;
 import io.doudou.mqtt.WaitingMessages.Arrival;
 import io.doudou.option.Settings;
@@ -55,7 +55,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
 
     private final MqttBroker broker;
     private final String topic;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final MqttConnection connection;
     private final Ticker ticker;
     private final Deliveries deliveries;
@@ -89,24 +89,24 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
             String id,
             String topic,
             Receiver receiver,
-            Terms terms,
+            SubscriptionOptions options,
             Courier.Office office,
             Ticker ticker,
             Workers workers) {
         this.broker = broker;
         this.topic = topic;
-        this.terms = terms;
+        this.options = options;
         this.ticker = ticker;
         this.arrivals = new WaitingMessages(broker.budget());
         this.endMark = endMark(id);
         this.timeout = settings.get(MqttOptions.TIMEOUT);
-        var queue = terms.queue().map(name -> QueueTopics.of(name, topic));
+        var queue = options.queue().map(name -> QueueTopics.of(name, topic));
         this.requeueTopic = queue.map(QueueTopics::requeueTopic).orElse("");
         this.filters = queue.map(QueueTopics::filters).orElse(List.of(topic));
         var store =
-                new RetainedDeadLetters(broker, settings, topic, terms, ticker, office.random());
+                new RetainedDeadLetters(broker, settings, topic, options, ticker, office.random());
         this.deliveries =
-                new Deliveries(broker, topic, requeueTopic, receiver, terms, office, store);
+                new Deliveries(broker, topic, requeueTopic, receiver, options, office, store);
         this.lostMembers =
                 queue.map(
                         all ->
@@ -124,7 +124,9 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
                         id,
                         settings.get(MqttOptions.SESSION),
                         queue.map(all -> all.willTopic(id)).orElse(""),
-                        Math.max(terms.concurrency(), Math.min(terms.waitingMax(), PREFETCH_MAX)),
+                        Math.max(
+                                options.concurrency(),
+                                Math.min(options.waitingMax(), PREFETCH_MAX)),
                         this,
                         ticker);
         this.receiving = workers.create("mqtt-subscription-" + topic, this::receive);
@@ -338,10 +340,10 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
             isClosing = true;
         }
         broker.forget(this);
-        var end = ticker.nanos() + terms.drain().toNanos();
+        var end = ticker.nanos() + options.drain().toNanos();
         if (deliveries.isReceiver()) {
             // The current message must still be acknowledged.
-            deliveries.close(terms.drain());
+            deliveries.close(options.drain());
             isStopped = true;
             arrivals.wakeUp();
             return;

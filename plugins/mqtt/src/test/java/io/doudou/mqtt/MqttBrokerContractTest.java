@@ -6,7 +6,7 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.testkit.BrokerContract;
 import io.doudou.time.Ticker;
 
@@ -64,7 +64,7 @@ class MqttBrokerContractTest extends BrokerContract {
                         own.orTimeout(1, TimeUnit.MINUTES).join().close();
                         isCalled.set(true);
                     };
-            own.complete(broker.subscribe("returns", closing, Terms.alone()));
+            own.complete(broker.subscribe("returns", closing, SubscriptionOptions.defaults()));
             broker.publish("returns", Message.of("1"));
             eventually(isCalled::get);
             eventually(() -> ticker.threads().stream().noneMatch(Thread::isAlive));

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Malformed;
 import io.doudou.time.Ticker;
 
@@ -35,7 +35,7 @@ import java.util.stream.IntStream;
 @Timeout(120)
 class MqttDeadLettersTest {
 
-    private static final Terms BILLING = Terms.queue("billing");
+    private static final SubscriptionOptions BILLING = SubscriptionOptions.queue("billing");
 
     private final LinkedBlockingQueue<String> got = new LinkedBlockingQueue<>();
 
@@ -144,7 +144,7 @@ class MqttDeadLettersTest {
     void aServerWithoutRetainedMessagesAndAStartInThePastAreNamed() throws Exception {
         try (var server = MosquittoServer.start("allow_anonymous true", "retain_available false");
                 var broker = open(server.settings())) {
-            var alone = broker.subscribe("orders", this::receive, Terms.alone());
+            var alone = broker.subscribe("orders", this::receive, SubscriptionOptions.defaults());
             assertThat(alone.status().failure().orElseThrow()).contains("retain_available");
             assertThatThrownBy(() -> broker.subscribe("orders", _ -> {}, BILLING.fromBeginning()))
                     .isInstanceOf(IllegalArgumentException.class)

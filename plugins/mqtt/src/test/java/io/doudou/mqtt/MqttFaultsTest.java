@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
@@ -45,7 +45,7 @@ class MqttFaultsTest {
     void aSubscriptionIsMadeAgainWhenAServerReturnsThatHasForgottenIt() throws Exception {
         try (var server = MosquittoServer.start("allow_anonymous true");
                 var broker = open(server.settings())) {
-            var got = received(broker, "orders", Terms.queue("a"));
+            var got = received(broker, "orders", SubscriptionOptions.queue("a"));
             broker.publish("orders", Message.of("before"));
             assertThat(got.take()).isEqualTo("before");
             server.kill();
@@ -76,7 +76,7 @@ class MqttFaultsTest {
                 var broker =
                         open(server.settings().with(MqttOptions.SESSION, Duration.ofSeconds(1)))) {
             var isFree = new CountDownLatch(1);
-            broker.subscribe("orders", _ -> isFree.await(), Terms.alone());
+            broker.subscribe("orders", _ -> isFree.await(), SubscriptionOptions.defaults());
             assertThatThrownBy(() -> publishForEver(broker))
                     .isInstanceOf(ServiceException.class)
                     .hasMessageContaining("memory");
@@ -108,12 +108,15 @@ class MqttFaultsTest {
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContaining("returns");
                 try (var log = new LogLines(SessionSubscription.class)) {
-                    broker.subscribe("orders", _ -> {}, Terms.alone()).close();
+                    broker.subscribe("orders", _ -> {}, SubscriptionOptions.defaults()).close();
                     assertThat(log.with("WARNING")).singleElement().asString().contains("doudou/#");
                 }
             }
             try (var broker = open(login.with(MqttOptions.PASSWORD, "guessed wrong"))) {
-                assertThatThrownBy(() -> broker.subscribe("orders", _ -> {}, Terms.alone()))
+                assertThatThrownBy(
+                                () ->
+                                        broker.subscribe(
+                                                "orders", _ -> {}, SubscriptionOptions.defaults()))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContaining("GDD_MQTT_PASSWORD")
                         .hasMessageNotContaining("guessed wrong");
@@ -138,7 +141,7 @@ class MqttFaultsTest {
                         MosquittoServer.start("allow_anonymous false", "password_file " + logins);
                 var broker = open(login(server))) {
             var got = new CountDownLatch(1);
-            broker.subscribe("orders", _ -> got.countDown(), Terms.alone());
+            broker.subscribe("orders", _ -> got.countDown(), SubscriptionOptions.defaults());
             server.kill();
             logins("another");
             server.begin();
@@ -244,7 +247,7 @@ class MqttFaultsTest {
     void aMessageOverThePacketLimitOfTheServerIsRefusedAndTheLargestOneArrives() throws Exception {
         try (var server = MosquittoServer.start("allow_anonymous true", "max_packet_size 20000");
                 var broker = open(server.settings())) {
-            var got = received(broker, "orders", Terms.alone());
+            var got = received(broker, "orders", SubscriptionOptions.defaults());
             // The packet has 4 bytes of header, 8 of topic, 2 of id and 4 of properties.
             assertThatThrownBy(() -> broker.publish("orders", Message.of(new byte[19_983])))
                     .isInstanceOf(IllegalArgumentException.class)

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
@@ -48,13 +48,17 @@ class MqttLossTest {
                 var killed = open(cable.settings());
                 var publisher = open(server.settings())) {
             killed.subscribe(
-                    "orders", _ -> never.await(), Terms.queue("a").drain(Duration.ofMillis(1)));
+                    "orders",
+                    _ -> never.await(),
+                    SubscriptionOptions.queue("a").drain(Duration.ofMillis(1)));
             publish(publisher, 20);
             cable.unplug();
             publish(publisher, 40);
             try (var restarted = open(server.settings())) {
                 restarted.subscribe(
-                        "orders", each -> shared.add(each.message().text()), Terms.queue("a"));
+                        "orders",
+                        each -> shared.add(each.message().text()),
+                        SubscriptionOptions.queue("a"));
                 eventually(TIMEOUT, () -> shared.containsAll(accepted));
             }
         }
@@ -68,9 +72,14 @@ class MqttLossTest {
                 var publisher = open(server.settings())) {
             for (int member = 0; member < 2; member++) {
                 broker.subscribe(
-                        "orders", each -> shared.add(each.message().text()), Terms.queue("a"));
+                        "orders",
+                        each -> shared.add(each.message().text()),
+                        SubscriptionOptions.queue("a"));
             }
-            broker.subscribe("orders", each -> alone.add(each.message().text()), Terms.alone());
+            broker.subscribe(
+                    "orders",
+                    each -> alone.add(each.message().text()),
+                    SubscriptionOptions.defaults());
             var publishing = Thread.ofVirtual().start(() -> publish(publisher, 3000));
             for (int cuts = 1; cuts <= 3; cuts++) {
                 var some = 300 * cuts;
@@ -97,7 +106,7 @@ class MqttLossTest {
                         isBack.await();
                         alone.add(each.message().text());
                     },
-                    Terms.alone());
+                    SubscriptionOptions.defaults());
             var publishing = Thread.ofVirtual().start(() -> publishUntilRefused(publisher));
             eventually(TIMEOUT, () -> accepted.size() > 50);
             var saved = Set.copyOf(accepted);
@@ -135,7 +144,7 @@ class MqttLossTest {
                         isFull.await();
                         alone.add(each.message().header("Number").orElseThrow());
                     },
-                    Terms.alone());
+                    SubscriptionOptions.defaults());
             for (int i = 0; i < 5; i++) {
                 broker.publish("orders", Message.of(new byte[250_000]).with("Number", "" + i));
             }
@@ -198,7 +207,7 @@ class MqttLossTest {
                 var cable = new Cable(server.port());
                 var killed = open(cable.settings());
                 var publisher = open(server.settings())) {
-            killed.subscribe("orders", _ -> {}, Terms.queue("a"));
+            killed.subscribe("orders", _ -> {}, SubscriptionOptions.queue("a"));
             publish(publisher, 1);
             cable.unplug();
             server.stop();

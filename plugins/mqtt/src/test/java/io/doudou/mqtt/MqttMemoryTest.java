@@ -10,7 +10,7 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.MessageBudget;
 import io.doudou.broker.Subscription;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AfterEach;
@@ -59,14 +59,14 @@ class MqttMemoryTest {
         server.close();
     }
 
-    private Subscription subscribe(Set<String> to, Terms terms) {
+    private Subscription subscribe(Set<String> to, SubscriptionOptions options) {
         return broker.subscribe(
                 "orders",
                 each -> {
                     isTaking.await();
                     to.add(each.message().text());
                 },
-                terms);
+                options);
     }
 
     private void publishAll() {
@@ -75,8 +75,8 @@ class MqttMemoryTest {
 
     @Test
     void messagesArriveWhenMemoryIsFree() {
-        subscribe(taken, Terms.alone());
-        subscribe(shared, Terms.queue("billing"));
+        subscribe(taken, SubscriptionOptions.defaults());
+        subscribe(shared, SubscriptionOptions.queue("billing"));
         publishAll();
         isTaking.countDown();
         eventually(() -> taken.size() == ALL.size() && shared.size() == ALL.size());
@@ -86,7 +86,7 @@ class MqttMemoryTest {
 
     @Test
     void aSubscriptionProcessesThemBeforeItCloses() throws Exception {
-        var orders = subscribe(taken, Terms.alone().drain(Duration.ofMinutes(1)));
+        var orders = subscribe(taken, SubscriptionOptions.defaults().drain(Duration.ofMinutes(1)));
         publishAll();
         var closing = Thread.ofVirtual().start(orders::close);
         isTaking.countDown();

@@ -9,7 +9,7 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Message;
 import io.doudou.broker.Subscription;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 
 import org.eclipse.paho.mqttv5.client.MqttAsyncClient;
 import org.eclipse.paho.mqttv5.client.persist.MemoryPersistence;
@@ -46,7 +46,10 @@ class MqttPacketsTest {
         server = MosquittoServer.start("allow_anonymous true");
         broker = MosquittoServer.open(server.settings());
         billing =
-                broker.subscribe("orders", each -> got.add(each.message()), Terms.queue("billing"));
+                broker.subscribe(
+                        "orders",
+                        each -> got.add(each.message()),
+                        SubscriptionOptions.queue("billing"));
         other =
                 new MqttAsyncClient(
                         "tcp://127.0.0.1:" + server.port(), "other", new MemoryPersistence());

@@ -87,9 +87,9 @@ final class CoreClient implements Carrier {
                         spec.terms(),
                         DeadLetterStore.inMemory());
         var waiting = new CoreMessageBuffer(spec.topic(), spec.terms().waitingMax(), budget);
-        var terms =
-                new SubjectSubscription.Terms(List.of(Subjects.of(spec.topic())), queue, -1, -1);
-        var listening = link.listen(terms, waiting::add);
+        var interest =
+                new SubjectSubscription.Interest(List.of(Subjects.of(spec.topic())), queue, -1, -1);
+        var listening = link.listen(interest, waiting::add);
         var delivering =
                 link.workers()
                         .create(

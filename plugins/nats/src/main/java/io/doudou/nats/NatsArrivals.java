@@ -64,10 +64,10 @@ final class NatsArrivals implements Transport.Arrivals {
     void begin() {
         var connection = link.connection();
         synchronized (this) {
-            var terms =
-                    new SubjectSubscription.Terms(
+            var interest =
+                    new SubjectSubscription.Interest(
                             List.of(address), Optional.of(GROUP), RunningCalls.CALLS_MAX);
-            listening = link.listen(terms, this::arrived);
+            listening = link.listen(interest, this::arrived);
         }
         try {
             connection.flush(SUBSCRIPTION_TIMEOUT);

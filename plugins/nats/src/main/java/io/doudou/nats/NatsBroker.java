@@ -79,10 +79,10 @@ public final class NatsBroker implements Broker {
      *     are unreachable, whereas JetStream subscribes when they are back
      */
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         subscriptions.requireOpen(topic);
         var subscription =
-                client.subscribe(new Carrier.Wish(topic, receiver, terms, subscriptions::remove));
+                client.subscribe(new Carrier.Wish(topic, receiver, options, subscriptions::remove));
         subscriptions.add(subscription);
         return subscription;
     }

@@ -3,7 +3,7 @@ package io.doudou.nats;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.DeadLetterStore;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.nats.client.JetStreamApiException;
@@ -44,20 +44,24 @@ final class NatsDeadLetters implements DeadLetterStore {
     /**
      * Creates nothing in the servers yet.
      *
-     * @throws IllegalArgumentException when the terms name the topic itself
+     * @throws IllegalArgumentException when the options name the topic itself
      */
     NatsDeadLetters(
-            ServerConnection link, Requests requests, Streams streams, String topic, Terms terms) {
+            ServerConnection link,
+            Requests requests,
+            Streams streams,
+            String topic,
+            SubscriptionOptions options) {
         this.link = link;
         this.requests = requests;
         this.streams = streams;
-        var name = terms.deadLetterName();
+        var name = options.deadLetterName();
         if (name.filter(List.of(topic, DeadLetter.topic(topic))::contains).isPresent()) {
             throw new IllegalArgumentException(
                     "dead letters cannot be kept in %s, which is a topic: choose another subject"
                             .formatted(name.get()));
         }
-        var queue = PullConsumer.queueName(terms).orElse("=alone");
+        var queue = PullConsumer.queueName(options).orElse("=alone");
         this.subject =
                 name.map(Subjects::of).orElse(SUBJECTS + Subjects.shortName(topic) + "." + queue);
     }

@@ -139,7 +139,7 @@ public final class NatsRegistry implements Registry {
         this.probeInboxPrefix = link.inbox() + ".";
         this.worker = link.workers().create("nats-registry", this::run);
         link.listen(
-                SubjectSubscription.Terms.all(
+                SubjectSubscription.Interest.all(
                         QUERY,
                         QUERY_OLD,
                         WATCH,

@@ -2,7 +2,7 @@ package io.doudou.nats;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.api.AckPolicy;
@@ -43,7 +43,7 @@ final class PullConsumer {
 
     private final Streams streams;
     private final String topic;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final String firstName;
 
     /** As the servers have it, or as it will be created. */
@@ -54,27 +54,28 @@ final class PullConsumer {
      *
      * @throws IllegalArgumentException when an exact name is not valid in NATS
      */
-    PullConsumer(Streams streams, String topic, Terms terms, RandomGenerator random) {
+    PullConsumer(
+            Streams streams, String topic, SubscriptionOptions options, RandomGenerator random) {
         this.streams = streams;
         this.topic = topic;
-        this.terms = terms;
+        this.options = options;
         this.firstName =
-                queueName(terms)
+                queueName(options)
                         .orElseGet(() -> "alone-" + new UUID(random.nextLong(), random.nextLong()));
         this.configuration = wanted(firstName).build();
     }
 
     /** The name of the consumer that the members of a queue share. */
-    static Optional<String> queueName(Terms terms) {
-        if (!terms.isExactName()) {
-            return terms.queue().map(queue -> "queue-" + Subjects.shortName(queue));
+    static Optional<String> queueName(SubscriptionOptions options) {
+        if (!options.isExactName()) {
+            return options.queue().map(queue -> "queue-" + Subjects.shortName(queue));
         }
-        if (!VALID_NAME.matcher(terms.queue().orElseThrow()).matches()) {
+        if (!VALID_NAME.matcher(options.queue().orElseThrow()).matches()) {
             throw new IllegalArgumentException(
                     "the queue \"%s\" cannot be a consumer of NATS, whose names are printable ASCII without spaces and . * > / \\"
-                            .formatted(terms.queue().orElseThrow()));
+                            .formatted(options.queue().orElseThrow()));
         }
-        return terms.queue();
+        return options.queue();
     }
 
     String topic() {
@@ -91,7 +92,7 @@ final class PullConsumer {
     }
 
     int batchMax() {
-        return (int) within(Math.min(terms.waitingMax(), BATCH_MAX), configuration.getMaxBatch());
+        return (int) within(Math.min(options.waitingMax(), BATCH_MAX), configuration.getMaxBatch());
     }
 
     long bytesMax(long wanted) {
@@ -133,7 +134,7 @@ final class PullConsumer {
             throws IOException, JetStreamApiException {
         var ownName = firstName + "-" + UUID.nameUUIDFromBytes(Subjects.of(topic).getBytes(UTF_8));
         var found = find(management, stream, firstName);
-        if (!terms.isExactName() && found.filter(this::coversTopic).isEmpty()) {
+        if (!options.isExactName() && found.filter(this::coversTopic).isEmpty()) {
             var own = find(management, stream, ownName);
             if (own.isPresent()) {
                 return own.get();
@@ -161,7 +162,7 @@ final class PullConsumer {
             throws IOException, JetStreamApiException {
         var consumer = wanted(name);
         var retention = management.getStreamInfo(stream).getConfiguration().getRetentionPolicy();
-        var start = terms.start();
+        var start = options.start();
         // A work queue accepts only consumers that deliver all messages.
         if (retention == RetentionPolicy.WorkQueue
                 || start.filter(time -> !time.isAfter(Instant.EPOCH)).isPresent()) {
@@ -181,7 +182,9 @@ final class PullConsumer {
                         .deliverPolicy(DeliverPolicy.New)
                         .ackPolicy(AckPolicy.Explicit)
                         .ackWait(streams.acknowledgeWait());
-        return terms.queue().isEmpty() ? consumer.inactiveThreshold(INACTIVE_THRESHOLD) : consumer;
+        return options.queue().isEmpty()
+                ? consumer.inactiveThreshold(INACTIVE_THRESHOLD)
+                : consumer;
     }
 
     private void requireUsable(ConsumerConfiguration found) {

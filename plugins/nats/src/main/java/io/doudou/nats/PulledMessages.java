@@ -106,7 +106,7 @@ final class PulledMessages {
         this.seenGeneration = link.generation();
         this.isLost = streams.isPending(consumer);
         this.inbox = link.inbox();
-        this.listening = link.listen(SubjectSubscription.Terms.all(inbox), this::arrived);
+        this.listening = link.listen(SubjectSubscription.Interest.all(inbox), this::arrived);
         this.worker =
                 link.workers().create("nats-pull-" + topic, this::work).atEnd(this::returnBuffered);
     }

@@ -250,8 +250,8 @@ final class ServerConnection implements AutoCloseable {
 
     /** Subscribes on the present connection, if there is one, and on all later ones. */
     synchronized SubjectSubscription listen(
-            SubjectSubscription.Terms terms, MessageHandler handler) {
-        var listening = new SubjectSubscription(terms, handler);
+            SubjectSubscription.Interest interest, MessageHandler handler) {
+        var listening = new SubjectSubscription(interest, handler);
         if (connection != null && connection.getStatus() != Connection.Status.CLOSED) {
             listening.subscribeOn(connection);
         }

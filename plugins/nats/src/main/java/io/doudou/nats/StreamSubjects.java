@@ -45,7 +45,7 @@ final class StreamSubjects implements AutoCloseable {
         if (!isListening) {
             isListening = true;
             // No limit here, because each stream limits its buffered messages.
-            link.listen(SubjectSubscription.Terms.all(base + "*"), this::arrived);
+            link.listen(SubjectSubscription.Interest.all(base + "*"), this::arrived);
         }
     }
 

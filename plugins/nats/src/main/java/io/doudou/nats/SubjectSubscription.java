@@ -22,7 +22,7 @@ final class SubjectSubscription {
 
     private static final Logger LOG = System.getLogger(SubjectSubscription.class.getName());
 
-    private final Terms terms;
+    private final Interest interest;
     private final MessageHandler handler;
 
     // Guarded by this.
@@ -37,23 +37,23 @@ final class SubjectSubscription {
      * @param waitingMax the limit of buffered messages; further ones are dropped
      * @param bytesMax the limit of their total size
      */
-    record Terms(List<String> subjects, Optional<String> queue, long waitingMax, long bytesMax) {
+    record Interest(List<String> subjects, Optional<String> queue, long waitingMax, long bytesMax) {
 
         /** A sixteenth of the heap, because a limit on the count alone could allow gigabytes. */
         private static final long BYTES_MAX = Runtime.getRuntime().maxMemory() / 16;
 
-        Terms(List<String> subjects, Optional<String> queue, long waitingMax) {
+        Interest(List<String> subjects, Optional<String> queue, long waitingMax) {
             this(subjects, queue, waitingMax, BYTES_MAX);
         }
 
         /** No queue group and no limits. */
-        static Terms all(String... subjects) {
-            return new Terms(List.of(subjects), Optional.empty(), -1, -1);
+        static Interest all(String... subjects) {
+            return new Interest(List.of(subjects), Optional.empty(), -1, -1);
         }
     }
 
-    SubjectSubscription(Terms terms, MessageHandler handler) {
-        this.terms = terms;
+    SubjectSubscription(Interest interest, MessageHandler handler) {
+        this.interest = interest;
         this.handler = handler;
     }
 
@@ -66,9 +66,9 @@ final class SubjectSubscription {
 
     private void subscribe(Connection current) {
         var next = current.createDispatcher(handler);
-        next.setPendingLimits(terms.waitingMax, terms.bytesMax);
-        for (var subject : terms.subjects) {
-            terms.queue.ifPresentOrElse(
+        next.setPendingLimits(interest.waitingMax, interest.bytesMax);
+        for (var subject : interest.subjects) {
+            interest.queue.ifPresentOrElse(
                     queue -> next.subscribe(subject, queue), () -> next.subscribe(subject));
         }
         connection = current;
@@ -77,7 +77,7 @@ final class SubjectSubscription {
 
     /** Unsubscribes; the handler finishes the messages that it is processing. */
     void unsubscribe() {
-        ended().ifPresent(last -> unlessClosed(() -> terms.subjects.forEach(last::unsubscribe)));
+        ended().ifPresent(last -> unlessClosed(() -> interest.subjects.forEach(last::unsubscribe)));
     }
 
     /** Unsubscribes, and stops the handler's thread. */
@@ -97,7 +97,7 @@ final class SubjectSubscription {
             try {
                 last.get().drain(limit.isPositive() ? limit : Duration.ofMillis(1)).get();
             } catch (ExecutionException | IllegalStateException failure) {
-                LOG.log(Level.DEBUG, "could not unsubscribe from " + terms.subjects, failure);
+                LOG.log(Level.DEBUG, "could not unsubscribe from " + interest.subjects, failure);
             }
         }
     }

@@ -16,7 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
@@ -67,8 +67,8 @@ class NatsFaultsTest {
         var half = new CountDownLatch(1);
         try (var broker = broker(server.settings());
                 var other = broker(server.settings())) {
-            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
-            var alone = receivedSet(broker, "orders", Terms.alone());
+            var shared = receivedSet(broker, "orders", SubscriptionOptions.queue("billing"));
+            var alone = receivedSet(broker, "orders", SubscriptionOptions.defaults());
             var publishing = Thread.ofVirtual().start(() -> publish(other, 2000, taken, half));
             half.await();
             server.kill();
@@ -122,10 +122,11 @@ class NatsFaultsTest {
     @ValueSource(booleans = {true, false})
     void subscriptionsGoOnWhenTheServerHasForgottenItsStreams(boolean isInQueue) throws Exception {
         server = NatsServer.start();
-        var terms = isInQueue ? Terms.queue("billing") : Terms.alone();
+        var options =
+                isInQueue ? SubscriptionOptions.queue("billing") : SubscriptionOptions.defaults();
         try (var broker = broker(server.settings());
                 var other = broker(server.settings())) {
-            var received = receivedSet(broker, "orders", terms);
+            var received = receivedSet(broker, "orders", options);
             other.publish("orders", Message.of("before"));
             eventually(() -> received.contains("before"));
             server.kill();
@@ -142,8 +143,8 @@ class NatsFaultsTest {
         try (var broker = broker(server.settings());
                 var other = broker(server.settings());
                 var publisher = broker(server.settings())) {
-            var first = receivedSet(broker, "orders", Terms.queue("a"));
-            var second = receivedSet(other, "orders", Terms.alone());
+            var first = receivedSet(broker, "orders", SubscriptionOptions.queue("a"));
+            var second = receivedSet(other, "orders", SubscriptionOptions.defaults());
             publisher.publish("orders", Message.of("before"));
             eventually(() -> first.contains("before") && second.contains("before"));
             server.kill();
@@ -174,7 +175,7 @@ class NatsFaultsTest {
                 var transport = transport(settings)) {
             // Repeated, because the first connection may take longer than the default timeout.
             eventually(despiteOutages(() -> transport.listen("echo", request -> request) != null));
-            var received = receivedSet(broker, "orders", Terms.alone());
+            var received = receivedSet(broker, "orders", SubscriptionOptions.defaults());
             server.kill();
             server.configure(lines.formatted("other"));
             server.begin();
@@ -204,7 +205,7 @@ class NatsFaultsTest {
                 var broker = broker(server.settings())) {
             connection.jetStreamManagement().addStream(configuration.build());
             broker.publish("orders", Message.of("early"));
-            var received = received(broker, "orders", Terms.queue("billing"));
+            var received = received(broker, "orders", SubscriptionOptions.queue("billing"));
             assertThat(received.take()).isEqualTo("early");
         }
     }
@@ -216,7 +217,7 @@ class NatsFaultsTest {
         var ticker = new FailingTicker(thread);
         try (var broker = NatsBroker.open(server.settings(), ticker, new Random());
                 var other = broker(server.settings())) {
-            var received = receivedSet(broker, "orders", Terms.queue("billing"));
+            var received = receivedSet(broker, "orders", SubscriptionOptions.queue("billing"));
             var failing = Thread.ofVirtual().start(() -> fail(ticker));
             eventually(() -> isReceived(other, received) && !failing.isAlive());
             received.clear();
@@ -294,7 +295,7 @@ class NatsFaultsTest {
             assertThatThrownBy(() -> publishSoon(broker))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining(server.url());
-            var received = receivedSet(broker, "orders", Terms.alone());
+            var received = receivedSet(broker, "orders", SubscriptionOptions.defaults());
             eventually(() -> isFailing(broker.workers(), "nats-pull-orders"));
             server.begin();
             eventually(() -> isPublished(broker, "orders", "first"));
@@ -310,7 +311,8 @@ class NatsFaultsTest {
         var gate = new CountDownLatch(1);
         var received = new AtomicInteger();
         try (var broker = broker(settings)) {
-            broker.subscribe("orders", countingAfter(gate, received), Terms.alone());
+            broker.subscribe(
+                    "orders", countingAfter(gate, received), SubscriptionOptions.defaults());
             for (int i = 0; i < 5; i++) {
                 broker.publish("orders", Message.of("" + i));
             }
@@ -338,7 +340,8 @@ class NatsFaultsTest {
         var gate = new CountDownLatch(1);
         var received = new AtomicInteger();
         try (var broker = broker(server.settings())) {
-            broker.subscribe("orders", countingAfter(gate, received), Terms.queue("billing"));
+            broker.subscribe(
+                    "orders", countingAfter(gate, received), SubscriptionOptions.queue("billing"));
             var outcomes = new ArrayList<Outcome>();
             while (!outcomes.contains(Outcome.FULL)) {
                 assertThat(outcomes).as("messages of 100 kB until it is full").hasSizeLessThan(30);
@@ -376,7 +379,7 @@ class NatsFaultsTest {
         try (var broker = broker(server.settings());
                 var transport = transport(server.settings());
                 var echo = transport.listen("", request -> request)) {
-            var received = receivedSet(broker, "orders", Terms.alone());
+            var received = receivedSet(broker, "orders", SubscriptionOptions.defaults());
             eventually(() -> isReceived(broker, received));
             server.signal("STOP");
             try {
@@ -418,7 +421,12 @@ class NatsFaultsTest {
     void theErrorWithoutJetStreamSaysHowToEnableIt() {
         server = NatsServer.startWithoutStreams();
         try (var broker = broker(server.settings())) {
-            assertThatThrownBy(() -> broker.subscribe("orders", delivery -> {}, Terms.alone()))
+            assertThatThrownBy(
+                            () ->
+                                    broker.subscribe(
+                                            "orders",
+                                            delivery -> {},
+                                            SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("-js", "GDD_NATS_DELIVERY=core");
         }
@@ -434,9 +442,14 @@ class NatsFaultsTest {
         try (var broker = broker(settings);
                 var publisher = broker(settings);
                 var log = new LogLines(CoreMessageBuffer.class)) {
-            broker.subscribe("orders", countingAfter(gate, slow), Terms.alone().waiting(10));
-            broker.subscribe("orders", delivery -> quick.incrementAndGet(), Terms.queue("a"));
-            broker.subscribe("orders", delivery -> quick.incrementAndGet(), Terms.queue("a"));
+            broker.subscribe(
+                    "orders",
+                    countingAfter(gate, slow),
+                    SubscriptionOptions.defaults().waiting(10));
+            broker.subscribe(
+                    "orders", delivery -> quick.incrementAndGet(), SubscriptionOptions.queue("a"));
+            broker.subscribe(
+                    "orders", delivery -> quick.incrementAndGet(), SubscriptionOptions.queue("a"));
             for (int i = 0; i < 100; i++) {
                 publisher.publish("orders", Message.of("" + i));
             }
@@ -453,13 +466,14 @@ class NatsFaultsTest {
         server = NatsServer.startWithoutStreams();
         var received = new AtomicInteger();
         var gate = new CountDownLatch(1);
-        var terms =
-                new SubjectSubscription.Terms(List.of("photos"), Optional.empty(), 1000, 100_000);
+        var options =
+                new SubjectSubscription.Interest(
+                        List.of("photos"), Optional.empty(), 1000, 100_000);
         var connection = server.connect();
         try {
             var slow =
                     new SubjectSubscription(
-                            terms,
+                            options,
                             photo -> {
                                 gate.await();
                                 received.incrementAndGet();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.MessageBudget;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
 import io.doudou.time.Ticker;
@@ -52,7 +52,7 @@ class NatsMemoryTest {
                     isTaking.await();
                     taken.add(each.message().header("Number").orElse(""));
                 },
-                Terms.alone());
+                SubscriptionOptions.defaults());
     }
 
     private static void publish(Broker broker, String number) {

@@ -12,7 +12,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Malformed;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamManagement;
@@ -47,7 +47,8 @@ import java.util.stream.IntStream;
 class NatsQueuesTest {
 
     private static final Duration SOON = Duration.ofSeconds(30);
-    private static final Terms BILLING = Terms.queue("billing").attempts(2).drain(Duration.ZERO);
+    private static final SubscriptionOptions BILLING =
+            SubscriptionOptions.queue("billing").attempts(2).drain(Duration.ZERO);
 
     @AutoClose private static NatsServer server;
 
@@ -70,7 +71,7 @@ class NatsQueuesTest {
 
     @Test
     void aMessageThatCrashesItsMembersIsTheOnlyDeadLetter() throws Exception {
-        var dead = received(broker, "orders.dead", Terms.alone());
+        var dead = received(broker, "orders.dead", SubscriptionOptions.defaults());
         addStream("ORDERS", "orders");
         addConsumer(consumer("queue-billing").filterSubject("orders"));
         IntStream.range(0, 40).forEach(i -> broker.publish("orders", Message.of("" + i)));
@@ -164,8 +165,8 @@ class NatsQueuesTest {
                         .maxBatch(1)
                         .maxExpires(Duration.ofSeconds(1)));
         var got = new LinkedBlockingQueue<Message>();
-        var terms = Terms.exactQueue("billing").fromBeginning();
-        broker.subscribe("orders.placed", each -> got.add(each.message()), terms);
+        var options = SubscriptionOptions.exactQueue("billing").fromBeginning();
+        broker.subscribe("orders.placed", each -> got.add(each.message()), options);
         var first = got.take();
         assertThat(first.text()).isEqualTo("2");
         assertThat(first.offset()).contains("2");
@@ -179,14 +180,14 @@ class NatsQueuesTest {
         addConsumer(consumer("pushed").deliverSubject("elsewhere"));
         addConsumer(consumer("careless").ackPolicy(AckPolicy.All));
         Map.of(
-                        Terms.exactQueue("paid"), "filter",
-                        Terms.exactQueue("pushed"), "push",
-                        Terms.exactQueue("careless"), "ack_policy",
-                        Terms.exactQueue("a.b"), "cannot be a consumer",
+                        SubscriptionOptions.exactQueue("paid"), "filter",
+                        SubscriptionOptions.exactQueue("pushed"), "push",
+                        SubscriptionOptions.exactQueue("careless"), "ack_policy",
+                        SubscriptionOptions.exactQueue("a.b"), "cannot be a consumer",
                         BILLING.deadLetters("orders.placed"), "is a topic")
                 .forEach(
-                        (terms, reason) ->
-                                assertThatThrownBy(() -> received(broker, "orders.placed", terms))
+                        (options, reason) ->
+                                assertThatThrownBy(() -> received(broker, "orders.placed", options))
                                         .isInstanceOf(IllegalArgumentException.class)
                                         .hasMessageContaining(reason));
         try (var core =
@@ -201,7 +202,8 @@ class NatsQueuesTest {
         addStream("ORDERS", "orders");
         List.of("1", "2").forEach(text -> broker.publish("orders", Message.of(text)));
         var second = management.getMessage("ORDERS", 2).getTime().toInstant();
-        assertThat(received(broker, "orders", Terms.alone().from(second)).take()).isEqualTo("2");
+        assertThat(received(broker, "orders", SubscriptionOptions.defaults().from(second)).take())
+                .isEqualTo("2");
         var mayEnd = new CountDownLatch(1);
         var billing = broker.subscribe("orders", _ -> mayEnd.await(), BILLING.fromBeginning());
         eventually(SOON, () -> billing.backlog().orElseThrow() == 2);
@@ -248,8 +250,8 @@ class NatsQueuesTest {
         var got = new CopyOnWriteArrayList<Integer>();
         Receiver receiver = each -> got.add(Integer.valueOf(each.message().text()));
         IntStream.range(0, 200).forEach(i -> broker.publish("orders", Message.of("" + i)));
-        var leaving = broker.subscribe("orders", receiver, Terms.queue("billing"));
-        broker.subscribe("orders", receiver, Terms.queue("billing"));
+        var leaving = broker.subscribe("orders", receiver, SubscriptionOptions.queue("billing"));
+        broker.subscribe("orders", receiver, SubscriptionOptions.queue("billing"));
         leaving.close();
         eventually(SOON.multipliedBy(2), () -> got.contains(199));
         assertThat(got).isSorted().hasSizeGreaterThanOrEqualTo(200);

@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.testkit.Certificate;
@@ -49,7 +49,7 @@ class NatsRefusalsTest {
         try (var broker = broker(settings);
                 var transport = transport(settings);
                 var echo = transport.listen("", request -> request)) {
-            var got = received(broker, "orders", Terms.alone());
+            var got = received(broker, "orders", SubscriptionOptions.defaults());
             var large = Message.of(new byte[100_000]);
             assertThatThrownBy(() -> broker.publish("orders", large))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -74,7 +74,7 @@ class NatsRefusalsTest {
         // A refused login takes the whole timeout, which must outlast a stall.
         var wrong = user.with(NatsOptions.PASSWORD, "wrong");
         try (var broker = broker(wrong.with(NatsOptions.CONNECT_TIMEOUT, Duration.ofSeconds(6)))) {
-            assertThatThrownBy(() -> received(broker, "orders", Terms.alone()))
+            assertThatThrownBy(() -> received(broker, "orders", SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("GDD_NATS_USER");
         }
@@ -175,7 +175,9 @@ class NatsRefusalsTest {
                 server.settings().with(NatsOptions.USER, "a").with(NatsOptions.PASSWORD, "pw");
         try (var broker = broker(settings)) {
             var got = new CountDownLatch(1);
-            var billing = broker.subscribe("orders", _ -> got.countDown(), Terms.queue("billing"));
+            var billing =
+                    broker.subscribe(
+                            "orders", _ -> got.countDown(), SubscriptionOptions.queue("billing"));
             assertThat(billing.status().failure().orElseThrow())
                     .contains("may publish to _DOUDOU.dead.orders.queue-billing");
             broker.publish("orders", Message.of("1"));
@@ -222,7 +224,7 @@ class NatsRefusalsTest {
 
     private static void works(Settings settings) throws InterruptedException {
         try (var broker = broker(settings)) {
-            var got = received(broker, "orders", Terms.alone());
+            var got = received(broker, "orders", SubscriptionOptions.defaults());
             broker.publish("orders", Message.of("1"));
             assertThat(got.take()).isEqualTo("1");
         }

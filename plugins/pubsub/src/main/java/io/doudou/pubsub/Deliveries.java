@@ -9,7 +9,7 @@ import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Dispatcher.Result;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Malformed;
 import io.doudou.time.Ticker;
 
@@ -44,10 +44,10 @@ final class Deliveries {
             Courier.Office office,
             String topic,
             Receiver receiver,
-            Terms terms,
+            SubscriptionOptions options,
             DeadLetterTopic store) {
         var guarded = DeadLetter.isTopic(topic) ? receiver : withoutStandIns(receiver);
-        this.dispatcher = new Dispatcher(office, topic, guarded, terms, store);
+        this.dispatcher = new Dispatcher(office, topic, guarded, options, store);
         this.store = store;
         this.ticker = office.ticker();
     }

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.google.pubsub.v1.ProjectSubscriptionName;
 import com.google.pubsub.v1.TopicName;
 
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -57,17 +57,17 @@ record Names(String project, String prefix) {
      * Where dead letters are kept: {@code orders++dead+billing}, without a queue {@code
      * orders++dead}.
      */
-    Store deadLetters(String topic, Terms terms) {
-        return store(terms.deadLetterName().orElseGet(() -> derived(topic, "dead", terms)));
+    Store deadLetters(String topic, SubscriptionOptions options) {
+        return store(options.deadLetterName().orElseGet(() -> derived(topic, "dead", options)));
     }
 
     /** Where messages are kept that are too large to be dead letters. */
-    Store oversized(String topic, Terms terms) {
-        return store(derived(topic, "oversized", terms));
+    Store oversized(String topic, SubscriptionOptions options) {
+        return store(derived(topic, "oversized", options));
     }
 
-    private String derived(String topic, String kind, Terms terms) {
-        return id(name(topic) + "++" + kind + terms.queue().map(queue -> "+" + queue).orElse(""));
+    private String derived(String topic, String kind, SubscriptionOptions options) {
+        return id(name(topic) + "++" + kind + options.queue().map(queue -> "+" + queue).orElse(""));
     }
 
     private Store store(String id) {

@@ -98,13 +98,13 @@ public final class PubsubBroker implements Broker {
      * @throws IllegalArgumentException when an exact queue belongs to another topic
      */
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         subscriptions.requireOpen(topic);
         var name =
-                terms.queue()
+                options.queue()
                         .map(
                                 queue ->
-                                        terms.isExactName()
+                                        options.isExactName()
                                                 ? names.exact(queue)
                                                 : names.queue(topic, queue))
                         .orElseGet(() -> names.alone(topic, random.nextLong()));
@@ -112,14 +112,14 @@ public final class PubsubBroker implements Broker {
         var store =
                 new DeadLetterTopic(
                         requests,
-                        names.deadLetters(topic, terms),
-                        names.oversized(topic, terms),
+                        names.deadLetters(topic, options),
+                        names.oversized(topic, options),
                         ticker);
-        var deliveries = new Deliveries(office, topic, receiver, terms, store);
+        var deliveries = new Deliveries(office, topic, receiver, options, store);
         var subscription =
                 new SharedSubscription(
                         new SharedSubscription.ResourceNames(topic, names.topic(topic), name),
-                        terms,
+                        options,
                         deliveries,
                         new SharedSubscription.Owner(
                                 connections, requests, workers, lease, ticker, this::forget));

@@ -14,8 +14,8 @@ import io.doudou.broker.Dispatcher;
 import io.doudou.broker.MessageBudget;
 import io.doudou.broker.Reception;
 import io.doudou.broker.Subscription;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.SubscriptionStatus;
-import io.doudou.broker.Terms;
 import io.doudou.call.CallScope;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
@@ -78,7 +78,7 @@ final class SharedSubscription implements Subscription {
             Math.min(16 << 20, MessageBudget.ofMemory().aheadMax());
 
     private final ResourceNames names;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final Deliveries deliveries;
     private final Dispatcher dispatcher;
     private final Owner owner;
@@ -91,7 +91,7 @@ final class SharedSubscription implements Subscription {
     private volatile boolean isSubscribed;
 
     /**
-     * Whether the subscription was created here, and is not yet at the start that the terms name.
+     * Whether the subscription was created here, and is not yet at the start that the options name.
      */
     private volatile boolean mustSeek;
 
@@ -115,9 +115,10 @@ final class SharedSubscription implements Subscription {
             Ticker ticker,
             Consumer<SharedSubscription> forget) {}
 
-    SharedSubscription(ResourceNames names, Terms terms, Deliveries deliveries, Owner owner) {
+    SharedSubscription(
+            ResourceNames names, SubscriptionOptions options, Deliveries deliveries, Owner owner) {
         this.names = names;
-        this.terms = terms;
+        this.options = options;
         this.deliveries = deliveries;
         this.dispatcher = deliveries.dispatcher();
         this.owner = owner;
@@ -154,19 +155,19 @@ final class SharedSubscription implements Subscription {
                         .setTopic(names.topicName())
                         .setEnableMessageOrdering(true)
                         .setAckDeadlineSeconds(Math.toIntExact(owner.lease().toSeconds()));
-        if (terms.queue().isEmpty()) {
+        if (options.queue().isEmpty()) {
             wanted.setMessageRetentionDuration(Durations.fromHours(RETENTION_HOURS))
                     .setExpirationPolicy(
                             ExpirationPolicy.newBuilder().setTtl(Durations.fromDays(EXPIRES_DAYS)));
         }
         var requests = owner.requests();
         var isNew =
-                terms.isExactName()
+                options.isExactName()
                         ? requests.join(wanted.build())
                         : requests.subscribe(wanted.build());
         mustSeek |= isNew && !hasSubscribed;
         if (mustSeek) {
-            terms.start().ifPresent(time -> requests.seek(names.name(), time));
+            options.start().ifPresent(time -> requests.seek(names.name(), time));
             mustSeek = false;
         }
         hasSubscribed = true;
@@ -228,7 +229,7 @@ final class SharedSubscription implements Subscription {
             if (owner.requests().isDetached(names.name())) {
                 var deleted =
                         new Unreachable("the topic of " + names.name() + " was deleted in Pub/Sub");
-                if (terms.isExactName()) {
+                if (options.isExactName()) {
                     // It is not ours to replace, and may still hold messages.
                     reception.failed(deleted);
                 } else {
@@ -276,8 +277,9 @@ final class SharedSubscription implements Subscription {
                                 .setMaxOutstandingElementCount(
                                         (long)
                                                 Math.max(
-                                                        terms.concurrency(),
-                                                        Math.min(terms.waitingMax(), WAITING_MAX)))
+                                                        options.concurrency(),
+                                                        Math.min(
+                                                                options.waitingMax(), WAITING_MAX)))
                                 .setMaxOutstandingRequestBytes(WAITING_BYTES_MAX)
                                 .build())
                 .setSubscriberShutdownSettings(
@@ -341,14 +343,14 @@ final class SharedSubscription implements Subscription {
         if (!isClosing.compareAndSet(false, true)) {
             return;
         }
-        var end = owner.ticker().nanos() + terms.drain().toNanos();
+        var end = owner.ticker().nanos() + options.drain().toNanos();
         if (dispatcher.isReceiver()) {
             // The current message must still be acknowledged.
-            dispatcher.close(terms.drain());
+            dispatcher.close(options.drain());
             Thread.ofVirtual().start(() -> end(end));
             return;
         }
-        if (terms.queue().isEmpty()) {
+        if (options.queue().isEmpty()) {
             awaitQuiet(end);
         }
         end(end);
@@ -358,7 +360,9 @@ final class SharedSubscription implements Subscription {
     void closeAndWait() {
         close();
         try {
-            var _ = ended.await(terms.drain().plus(STOP_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
+            var _ =
+                    ended.await(
+                            options.drain().plus(STOP_TIMEOUT).toMillis(), TimeUnit.MILLISECONDS);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
@@ -383,7 +387,7 @@ final class SharedSubscription implements Subscription {
             deliveries.awaitReplies(STOP_TIMEOUT);
             receiving.close();
             receiving.join(STOP_TIMEOUT.multipliedBy(3));
-            if (terms.queue().isEmpty()) {
+            if (options.queue().isEmpty()) {
                 CallScope.NONE.within(STOP_TIMEOUT, owner.ticker()).call(this::delete);
             }
         } catch (InterruptedException stopped) {

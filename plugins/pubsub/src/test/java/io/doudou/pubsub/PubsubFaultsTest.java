@@ -17,7 +17,7 @@ import com.google.pubsub.v1.Subscription;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
@@ -73,7 +73,7 @@ class PubsubFaultsTest {
     void aSubscriptionIsMadeAgainWhenAServerReturnsThatHasForgottenIt() throws Exception {
         try (var server = PubsubServer.start();
                 var broker = open(server.settings().with(PubsubOptions.TIMEOUT, OUTAGE_TIMEOUT))) {
-            var got = received(broker, "orders", Terms.queue("a"));
+            var got = received(broker, "orders", SubscriptionOptions.queue("a"));
             publishUntilReceived(broker, "before", got);
             server.kill();
             eventually(() -> isUnreachableInTime(broker));
@@ -101,7 +101,9 @@ class PubsubFaultsTest {
                 var broker = new PubsubBroker(server.settings(), ticker, new Random())) {
             var orders =
                     broker.subscribe(
-                            "orders", each -> got.add(each.message().text()), Terms.alone());
+                            "orders",
+                            each -> got.add(each.message().text()),
+                            SubscriptionOptions.defaults());
             ticker.advance(Duration.ofSeconds(1));
             var closing = Thread.ofVirtual().start(orders::close);
             assertThat(closing.join(SHORT)).isFalse();
@@ -124,7 +126,9 @@ class PubsubFaultsTest {
                 var broker = open(server.settings().with(PubsubOptions.LEASE, LEASE))) {
             var left = ConcurrentHashMap.<String>newKeySet();
             broker.subscribe(
-                    "orders", each -> left.remove(each.message().text()), Terms.queue("a"));
+                    "orders",
+                    each -> left.remove(each.message().text()),
+                    SubscriptionOptions.queue("a"));
             var accepted = new AtomicInteger();
             var publishing = Thread.ofVirtual().start(() -> publish(broker, left, accepted));
             for (int i = 1; i <= 2; i++) {
@@ -154,7 +158,7 @@ class PubsubFaultsTest {
     void eachOfManyPublishersGetsTheResultOfItsOwnMessage() throws Exception {
         try (var server = PubsubServer.start();
                 var broker = open(server.settings())) {
-            var got = receivedSet(broker, "orders", Terms.queue("a"));
+            var got = receivedSet(broker, "orders", SubscriptionOptions.queue("a"));
             var accepted = ConcurrentHashMap.<String>newKeySet();
             var refused = ConcurrentHashMap.<String>newKeySet();
             try (var publishers = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -206,7 +210,9 @@ class PubsubFaultsTest {
             var got = new LinkedBlockingQueue<String>();
             var scans =
                     broker.subscribe(
-                            "scans", each -> got.add(each.message().text()), Terms.queue("a"));
+                            "scans",
+                            each -> got.add(each.message().text()),
+                            SubscriptionOptions.queue("a"));
             var body = ByteString.copyFrom(new byte[Message.BODY_BYTES_MAX + 1]);
             var large = PubsubMessage.newBuilder().setData(body).build();
             other.publish("projects/doudou/topics/scans", List.of(large), AMPLE);
@@ -238,7 +244,9 @@ class PubsubFaultsTest {
             other.publish(topic, List.of(waiting.build()), AMPLE);
             var got = new LinkedBlockingQueue<Message>();
             broker.subscribe(
-                    "orders", each -> got.add(each.message()), Terms.exactQueue("billing"));
+                    "orders",
+                    each -> got.add(each.message()),
+                    SubscriptionOptions.exactQueue("billing"));
             var message = got.take();
             assertThat(message.key()).contains("7");
             assertThat(message.offset()).contains("m0");
@@ -252,14 +260,14 @@ class PubsubFaultsTest {
         try (var server = PubsubServer.start();
                 var first = open(server.settings());
                 var second = open(server.settings())) {
-            var terms = Terms.exactQueue("billing");
-            received(first, "orders", terms);
+            var options = SubscriptionOptions.exactQueue("billing");
+            received(first, "orders", options);
             for (var broker : List.of(second, first)) {
-                assertThatThrownBy(() -> received(broker, "bills", terms))
+                assertThatThrownBy(() -> received(broker, "bills", options))
                         .isInstanceOf(IllegalArgumentException.class)
                         .hasMessageContainingAll("billing", "orders", "for each topic");
             }
-            received(second, "orders", terms);
+            received(second, "orders", options);
         }
     }
 
@@ -273,8 +281,8 @@ class PubsubFaultsTest {
                     server.settings()
                             .with(PubsubOptions.EMULATOR, "127.0.0.1:" + cable.port())
                             .with(PubsubOptions.LEASE, LEASE);
-            var terms = Terms.queue("a").drain(Duration.ZERO);
-            next.subscribe("orders", _ -> {}, terms).close();
+            var options = SubscriptionOptions.queue("a").drain(Duration.ZERO);
+            next.subscribe("orders", _ -> {}, options).close();
             List.of("crash", "1", "2").forEach(text -> next.publish("orders", Message.of(text)));
             try (var crashing = open(settings)) {
                 var hasCrashed = new CountDownLatch(1);
@@ -285,9 +293,9 @@ class PubsubFaultsTest {
                             hasCrashed.countDown();
                             new CountDownLatch(1).await();
                         },
-                        terms);
+                        options);
                 hasCrashed.await();
-                var got = receivedSet(next, "orders", terms);
+                var got = receivedSet(next, "orders", options);
                 eventually(() -> got.containsAll(List.of("crash", "1", "2")));
             }
         }
@@ -304,7 +312,10 @@ class PubsubFaultsTest {
                         throw new Malformed("on purpose");
                     };
             var orders =
-                    broker.subscribe("orders", failing, Terms.queue("a").deadLetters("failed"));
+                    broker.subscribe(
+                            "orders",
+                            failing,
+                            SubscriptionOptions.queue("a").deadLetters("failed"));
             operator.unsubscribe("projects/doudou/subscriptions/failed");
             broker.publish("orders", Message.of("1"));
             eventually(() -> orders.status().deadLetters() == 1);
@@ -318,12 +329,14 @@ class PubsubFaultsTest {
     void onlyANewQueueSeeksToItsStart() throws Exception {
         try (var server = PubsubServer.start("Seek=7");
                 var broker = open(server.settings())) {
-            broker.subscribe("orders", _ -> {}, Terms.queue("old"));
-            broker.subscribe("orders", _ -> {}, Terms.queue("old").fromBeginning());
+            broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("old"));
+            broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("old").fromBeginning());
             assertThatThrownBy(
                             () ->
                                     broker.subscribe(
-                                            "orders", _ -> {}, Terms.queue("new").fromBeginning()))
+                                            "orders",
+                                            _ -> {},
+                                            SubscriptionOptions.queue("new").fromBeginning()))
                     .hasMessageContainingAll("orders+new", "denies permission");
         }
     }
@@ -340,9 +353,9 @@ class PubsubFaultsTest {
                         got.add(each.message().text());
                         mayEnd.await();
                     };
-            var terms = Terms.queue("a").drain(Duration.ZERO);
-            broker.subscribe("orders", slow, terms);
-            broker.subscribe("orders", slow, terms);
+            var options = SubscriptionOptions.queue("a").drain(Duration.ZERO);
+            broker.subscribe("orders", slow, options);
+            broker.subscribe("orders", slow, options);
             broker.publish("orders", Message.of("1"));
             assertThat(got.take()).isEqualTo("1");
             assertThat(got.poll(LEASE.toSeconds() + 1, TimeUnit.SECONDS)).isNull();
@@ -356,7 +369,7 @@ class PubsubFaultsTest {
         try (var server = PubsubServer.start();
                 var broker = open(server.settings());
                 var operator = requests(server)) {
-            var got = received(broker, "orders", Terms.queue("a"));
+            var got = received(broker, "orders", SubscriptionOptions.queue("a"));
             publishUntilReceived(broker, "before", got);
             operator.unsubscribe("projects/doudou/subscriptions/orders+a");
             publishUntilReceived(broker, "after", got);
@@ -369,7 +382,7 @@ class PubsubFaultsTest {
         try (var server = PubsubServer.start();
                 var broker = open(server.settings().with(PubsubOptions.LEASE, LEASE));
                 var operator = operator(server)) {
-            var got = received(broker, "orders", Terms.queue("a"));
+            var got = received(broker, "orders", SubscriptionOptions.queue("a"));
             publishUntilReceived(broker, "before", got);
             operator.deleteTopic("projects/doudou/topics/orders");
             publishUntilReceived(broker, "after", got);
@@ -409,13 +422,15 @@ class PubsubFaultsTest {
         try (var server = PubsubServer.start();
                 var publisher = open(server.settings())) {
             try (var first = open(server.settings())) {
-                first.subscribe("orders", _ -> {}, Terms.queue("a"));
+                first.subscribe("orders", _ -> {}, SubscriptionOptions.queue("a"));
             }
             publisher.publish("orders", Message.of("1"));
             var got = new LinkedBlockingQueue<String>();
             try (var second = open(server.settings())) {
                 second.subscribe(
-                        "orders", each -> got.add(each.message().text()), Terms.queue("a"));
+                        "orders",
+                        each -> got.add(each.message().text()),
+                        SubscriptionOptions.queue("a"));
                 assertThat(got.take()).isEqualTo("1");
             }
             assertThat(got).isEmpty();
@@ -427,7 +442,10 @@ class PubsubFaultsTest {
     void aRefusedLoginIsNamed() throws Exception {
         try (var server = PubsubServer.start("CreateSubscription=16", "Publish=16");
                 var broker = open(server.settings())) {
-            assertThatThrownBy(() -> broker.subscribe("orders", _ -> {}, Terms.alone()))
+            assertThatThrownBy(
+                            () ->
+                                    broker.subscribe(
+                                            "orders", _ -> {}, SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("GDD_PUBSUB_CREDENTIALS");
             assertThatThrownBy(() -> broker.publish("orders", Message.of("1")))
@@ -441,7 +459,10 @@ class PubsubFaultsTest {
     void aPermissionErrorNamesTheResource() throws Exception {
         try (var server = PubsubServer.start("CreateTopic=7");
                 var broker = open(server.settings())) {
-            assertThatThrownBy(() -> broker.subscribe("orders", _ -> {}, Terms.alone()))
+            assertThatThrownBy(
+                            () ->
+                                    broker.subscribe(
+                                            "orders", _ -> {}, SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("projects/doudou/topics/orders", "denies permission");
         }

@@ -15,7 +15,7 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Reception;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
@@ -125,7 +125,7 @@ class PubsubLoginTest {
     @Test
     void messagesFlowOverTlsWithTheLoginOfAnAccount() throws Exception {
         try (var broker = open(settings)) {
-            var got = receivedSet(broker, "orders", Terms.queue("a"));
+            var got = receivedSet(broker, "orders", SubscriptionOptions.queue("a"));
             broker.publish("orders", Message.of("1"));
             eventually(() -> got.contains("1"));
         }
@@ -134,12 +134,15 @@ class PubsubLoginTest {
     @Test
     void subscribingFailsWithoutPermissionToReceive() {
         try (var operator = open(settings)) {
-            operator.subscribe("orders", _ -> {}, Terms.queue("a"));
+            operator.subscribe("orders", _ -> {}, SubscriptionOptions.queue("a"));
         }
         proxy.refuse(
                 Status.PERMISSION_DENIED, "CreateSubscription", "StreamingPull", "Acknowledge");
         try (var broker = open(settings)) {
-            assertThatThrownBy(() -> broker.subscribe("orders", _ -> {}, Terms.queue("a")))
+            assertThatThrownBy(
+                            () ->
+                                    broker.subscribe(
+                                            "orders", _ -> {}, SubscriptionOptions.queue("a")))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("subscriptions/orders+a", "denies permission");
         }
@@ -150,7 +153,7 @@ class PubsubLoginTest {
         proxy.refuse(Status.PERMISSION_DENIED, "StreamingPull");
         try (var log = new LogLines(Reception.class);
                 var broker = open(settings)) {
-            var got = received(broker, "refunds", Terms.queue("a"));
+            var got = received(broker, "refunds", SubscriptionOptions.queue("a"));
             var times = proxy.refused("StreamingPull");
             eventually(() -> times.size() >= 5);
             assertThat(Duration.ofNanos(times.get(4) - times.get(0)))
@@ -170,7 +173,8 @@ class PubsubLoginTest {
     void anAccountThatMayOnlyReceiveGoesOnAndKeepsAFailedMessageUntilItCanBeStored()
             throws Exception {
         try (var operator = open(settings)) {
-            operator.subscribe("orders", _ -> {}, Terms.exactQueue("billing")).close();
+            operator.subscribe("orders", _ -> {}, SubscriptionOptions.exactQueue("billing"))
+                    .close();
             operator.publish("orders", Message.of("bad"));
             operator.publish("orders", Message.of("good"));
         }
@@ -189,7 +193,8 @@ class PubsubLoginTest {
                     handled.countDown();
                 };
         try (var broker = open(settings)) {
-            var billing = broker.subscribe("orders", receiver, Terms.exactQueue("billing"));
+            var billing =
+                    broker.subscribe("orders", receiver, SubscriptionOptions.exactQueue("billing"));
             handled.await();
             assertThat(billing.status().failure().orElseThrow()).contains("orders++dead+billing");
             proxy.allowAll();
@@ -201,7 +206,7 @@ class PubsubLoginTest {
     @Test
     void aSubscriptionWhoseLoginIsRefusedForAWhileGoesOnAfterwards() throws Exception {
         try (var broker = open(settings)) {
-            var got = received(broker, "orders", Terms.queue("a"));
+            var got = received(broker, "orders", SubscriptionOptions.queue("a"));
             proxy.refuse(Status.UNAUTHENTICATED, "CreateSubscription", "StreamingPull");
             emulator.toggleOutage();
             emulator.toggleOutage();
@@ -217,7 +222,7 @@ class PubsubLoginTest {
     void requestsAndStreamsAreRepeatedWhileAQuotaIsExhausted() throws Exception {
         proxy.refuse(Status.RESOURCE_EXHAUSTED, "Publish", "StreamingPull");
         try (var broker = open(settings)) {
-            var got = received(broker, "orders", Terms.queue("a"));
+            var got = received(broker, "orders", SubscriptionOptions.queue("a"));
             var published = new FutureTask<>(() -> broker.publish("orders", Message.of("1")), true);
             Thread.ofVirtual().start(published);
             eventually(() -> proxy.refused("Publish").size() > 1);
@@ -241,7 +246,10 @@ class PubsubLoginTest {
 
     private static void assertRefused(Settings wrong, String... reason) {
         try (var broker = open(wrong)) {
-            assertThatThrownBy(() -> broker.subscribe("orders", _ -> {}, Terms.alone()))
+            assertThatThrownBy(
+                            () ->
+                                    broker.subscribe(
+                                            "orders", _ -> {}, SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll(reason);
             assertThatThrownBy(() -> broker.publish("orders", Message.of("1")))

@@ -1,6 +1,6 @@
 package io.doudou.rabbitmq;
 
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 
 import java.time.Duration;
 
@@ -37,10 +37,10 @@ final class Prefetch {
         this.max = max;
     }
 
-    /** The highest count for these terms. */
-    static int max(Terms terms) {
-        var concurrency = terms.concurrency();
-        var buffered = Math.min(terms.waitingMax(), Math.max(COUNT_MAX, concurrency));
+    /** The highest count for these options. */
+    static int max(SubscriptionOptions options) {
+        var concurrency = options.concurrency();
+        var buffered = Math.min(options.waitingMax(), Math.max(COUNT_MAX, concurrency));
         return concurrency == 1 ? buffered : concurrency + buffered;
     }
 

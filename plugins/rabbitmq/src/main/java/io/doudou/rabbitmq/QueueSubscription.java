@@ -8,8 +8,8 @@ import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Reception;
 import io.doudou.broker.Subscription;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.SubscriptionStatus;
-import io.doudou.broker.Terms;
 import io.doudou.fault.ServiceException;
 import io.doudou.rabbitmq.Arrivals.Arrival;
 import io.doudou.task.Worker;
@@ -51,7 +51,7 @@ final class QueueSubscription implements Subscription {
 
     private final RabbitmqBroker broker;
     private final String topic;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final SourceQueue queue;
     private final DeadLetterQueue store;
     private final Dispatcher dispatcher;
@@ -67,16 +67,17 @@ final class QueueSubscription implements Subscription {
     private long boundNanos;
 
     /**
-     * @throws IllegalArgumentException when RabbitMQ cannot follow the terms
+     * @throws IllegalArgumentException when RabbitMQ cannot follow the options
      */
-    QueueSubscription(RabbitmqBroker broker, String topic, Receiver receiver, Terms terms) {
+    QueueSubscription(
+            RabbitmqBroker broker, String topic, Receiver receiver, SubscriptionOptions options) {
         this.broker = broker;
         this.topic = topic;
-        this.terms = terms;
-        this.prefetchMax = Prefetch.max(terms);
-        this.queue = new SourceQueue(broker, topic, terms);
+        this.options = options;
+        this.prefetchMax = Prefetch.max(options);
+        this.queue = new SourceQueue(broker, topic, options);
         this.store = new DeadLetterQueue(broker, queue);
-        this.dispatcher = new Dispatcher(broker.office(), topic, receiver, terms, store);
+        this.dispatcher = new Dispatcher(broker.office(), topic, receiver, options, store);
         this.worker =
                 broker.background()
                         .create("rabbitmq-subscription-" + topic, this::work)
@@ -170,7 +171,7 @@ final class QueueSubscription implements Subscription {
         var buffer = new Arrivals(channel, queue, broker.budget());
         var window =
                 new ConsumerWindow(
-                        buffer, queue.name(), terms.concurrency(), prefetchMax, broker.ticker());
+                        buffer, queue.name(), options.concurrency(), prefetchMax, broker.ticker());
         channel.addShutdownListener(this::channelClosed);
         arrivals = buffer;
         try {
@@ -292,7 +293,7 @@ final class QueueSubscription implements Subscription {
 
     private void awaitWorker() {
         try {
-            if (!worker.join(terms.drain())) {
+            if (!worker.join(options.drain())) {
                 dispatcher.close(Duration.ZERO);
                 if (!worker.join(CLOSE_TIMEOUT)) {
                     worker.close();

@@ -176,16 +176,16 @@ public final class RabbitmqBroker implements Broker {
      * <p>If the servers are down, the subscription starts when they are back.
      *
      * @throws io.doudou.fault.Unreachable when the login is refused or permissions are missing
-     * @throws IllegalArgumentException when the terms name a start, a name is too long, or the
+     * @throws IllegalArgumentException when the options name a start, a name is too long, or the
      *     exact queue has a subscription to another topic
      */
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         subscriptions.requireOpen(topic);
-        if (terms.isExactName()) {
-            requireOneTopic(terms.queue().orElseThrow(), topic);
+        if (options.isExactName()) {
+            requireOneTopic(options.queue().orElseThrow(), topic);
         }
-        var subscription = new QueueSubscription(this, topic, receiver, terms);
+        var subscription = new QueueSubscription(this, topic, receiver, options);
         try {
             createQueue(subscription);
         } catch (RuntimeException failure) {

@@ -4,7 +4,7 @@ import com.rabbitmq.client.AMQP;
 import com.rabbitmq.client.Channel;
 
 import io.doudou.broker.DeadLetter;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -31,37 +31,37 @@ final class SourceQueue {
     private final RabbitmqBroker broker;
     private final Topology topology;
     private final String topic;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final String name;
 
     /** The bindings that the user was permitted to make. */
     private volatile List<Route> bound = List.of();
 
     /**
-     * @throws IllegalArgumentException when RabbitMQ cannot follow the terms
+     * @throws IllegalArgumentException when RabbitMQ cannot follow the options
      */
-    SourceQueue(RabbitmqBroker broker, String topic, Terms terms) {
+    SourceQueue(RabbitmqBroker broker, String topic, SubscriptionOptions options) {
         this.broker = broker;
         this.topology = broker.topology();
         this.topic = topic;
-        this.terms = terms;
+        this.options = options;
         var random = broker.office().random();
         var unique = new UUID(random.nextLong(), random.nextLong()).toString();
         var exchange = topology.exchange();
         this.name =
-                terms.isExactName()
-                        ? Names.exact(terms.queue().orElseThrow())
-                        : terms.queue()
+                options.isExactName()
+                        ? Names.exact(options.queue().orElseThrow())
+                        : options.queue()
                                 .map(queue -> Names.queue(exchange, topic, queue))
                                 .orElseGet(() -> Names.ownQueue(exchange, topic, unique));
-        checkTerms();
+        checkOptions();
     }
 
-    private void checkTerms() {
-        if (terms.start().isPresent() && !terms.isExactName()) {
+    private void checkOptions() {
+        if (options.start().isPresent() && !options.isExactName()) {
             throw new IllegalArgumentException(
                     "cannot read %s from %s: RabbitMQ keeps messages only in the queues that exist; remove the start from the terms"
-                            .formatted(topic, terms.start().get()));
+                            .formatted(topic, options.start().get()));
         }
         for (var route : broker.routes().of(topic)) {
             if (route.isToQueue() && !route.key().equals(name)) {
@@ -86,12 +86,12 @@ final class SourceQueue {
 
     /** Whether it belongs to one subscription, and ends with it. */
     boolean isPrivate() {
-        return terms.queue().isEmpty();
+        return options.queue().isEmpty();
     }
 
     /** Whether the user has named it, so that other topics may be bound to it too. */
     boolean isExact() {
-        return terms.isExactName();
+        return options.isExactName();
     }
 
     /** The topic of a message that came by this route, if it is known to be another one. */
@@ -108,17 +108,17 @@ final class SourceQueue {
 
     /** The name of the queue for its dead letters. */
     String storeName() {
-        if (terms.deadLetterName().isPresent()) {
-            return Names.exact(terms.deadLetterName().get());
+        if (options.deadLetterName().isPresent()) {
+            return Names.exact(options.deadLetterName().get());
         }
-        return terms.isExactName()
+        return options.isExactName()
                 ? Names.storeOfExact(name)
-                : Names.store(topology.exchange(), topic, terms.queue().orElse(""));
+                : Names.store(topology.exchange(), topic, options.queue().orElse(""));
     }
 
     /** Creates and binds it: from now on the server keeps messages for the subscription. */
     void create() throws IOException {
-        var isOurs = terms.isExactName() ? createPlain() : createQuorum();
+        var isOurs = options.isExactName() ? createPlain() : createQuorum();
         var routes = new ArrayList<Route>();
         for (var route : broker.routes().of(topic)) {
             if (!route.isToQueue() && bind(route, isOurs)) {

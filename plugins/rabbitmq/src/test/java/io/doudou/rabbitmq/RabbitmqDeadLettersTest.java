@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
 @Tag("system")
 class RabbitmqDeadLettersTest extends WithOtherProgram {
 
-    private static final Terms BILLING = Terms.queue("billing");
+    private static final SubscriptionOptions BILLING = SubscriptionOptions.queue("billing");
 
     private final String billing = exchange + ":orders:billing";
 
@@ -56,9 +56,10 @@ class RabbitmqDeadLettersTest extends WithOtherProgram {
     void aDeadLetterOfTheServerIsStoredAndCopiedAndReachesNoOtherQueue() throws Exception {
         var broker = broker(settings);
         var copies = new LinkedBlockingQueue<Message>();
-        broker.subscribe("orders.dead", each -> copies.add(each.message()), Terms.alone());
+        broker.subscribe(
+                "orders.dead", each -> copies.add(each.message()), SubscriptionOptions.defaults());
         broker.subscribe("orders", _ -> {}, BILLING).close();
-        var stock = broker.subscribe("orders", _ -> {}, Terms.queue("stock"));
+        var stock = broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("stock"));
         var audit = plainQueue("audit");
         other.queueBind(audit, exchange, "#");
         broker.publish("orders", Message.of("1"));
@@ -85,8 +86,10 @@ class RabbitmqDeadLettersTest extends WithOtherProgram {
         var stocked = new LinkedBlockingQueue<String>();
         var stock =
                 broker.subscribe(
-                        "orders", each -> stocked.add(each.message().text()), Terms.queue("stock"));
-        var copies = received(broker, "orders.dead", Terms.alone());
+                        "orders",
+                        each -> stocked.add(each.message().text()),
+                        SubscriptionOptions.queue("stock"));
+        var copies = received(broker, "orders.dead", SubscriptionOptions.defaults());
         send(exchange, "orders", List.of("3"));
         exceedDeliveryLimit(billing);
 
@@ -133,7 +136,9 @@ class RabbitmqDeadLettersTest extends WithOtherProgram {
         other.basicPublish("", queue, null, new byte[Message.BODY_BYTES_MAX + 1]);
         send("", queue, List.of("next"));
 
-        assertThat(received(broker(settings), "orders", Terms.exactQueue(queue)).take())
+        assertThat(
+                        received(broker(settings), "orders", SubscriptionOptions.exactQueue(queue))
+                                .take())
                 .isEqualTo("next");
         assertThat(other.basicGet(queue + ".dead", true).getBody())
                 .hasSize(Message.BODY_BYTES_MAX + 1);

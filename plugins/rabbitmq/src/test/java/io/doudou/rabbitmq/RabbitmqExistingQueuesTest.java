@@ -10,7 +10,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.option.Settings;
 
 import org.junit.jupiter.api.Tag;
@@ -30,18 +30,18 @@ class RabbitmqExistingQueuesTest extends WithOtherProgram {
     void anExistingQueueIsConsumedByItsName() throws Exception {
         var queue = plainQueue("orders");
         send("", queue, List.of("1", "2"));
-        var got = received(broker(settings), "orders", Terms.exactQueue(queue));
+        var got = received(broker(settings), "orders", SubscriptionOptions.exactQueue(queue));
         assertThat(List.of(got.take(), got.take())).containsExactly("1", "2");
     }
 
     @Test
     void aSecondTopicOnAnExactQueueIsRefusedBeforeItIsBound() throws Exception {
         var queue = plainQueue("shop");
-        var terms = Terms.exactQueue(queue);
+        var options = SubscriptionOptions.exactQueue(queue);
         var broker = broker(settings);
-        var orders = broker.subscribe("orders", _ -> {}, terms);
-        broker.subscribe("orders", _ -> {}, terms).close();
-        assertThatThrownBy(() -> received(broker, "bills", terms))
+        var orders = broker.subscribe("orders", _ -> {}, options);
+        broker.subscribe("orders", _ -> {}, options).close();
+        assertThatThrownBy(() -> received(broker, "bills", options))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContainingAll(queue, "orders", "bills", "one queue for each topic");
         orders.close();
@@ -52,10 +52,10 @@ class RabbitmqExistingQueuesTest extends WithOtherProgram {
     @Test
     void aMessageOfAnotherTopicInAnExactQueueIsADeadLetterOfThatTopic() throws Exception {
         var queue = plainQueue("shop");
-        var terms = Terms.exactQueue(queue);
+        var options = SubscriptionOptions.exactQueue(queue);
         var billing = broker(settings);
-        billing.subscribe("bills.*", _ -> {}, terms).close();
-        var got = received(broker(settings), "orders", terms);
+        billing.subscribe("bills.*", _ -> {}, options).close();
+        var got = received(broker(settings), "orders", options);
         other.queueBind(queue, "amq.topic", exchange + ".#");
         billing.publish("bills.*", Message.of("bill"));
         billing.publish("orders", Message.of("order"));
@@ -64,7 +64,7 @@ class RabbitmqExistingQueuesTest extends WithOtherProgram {
 
         var bills = new LinkedBlockingQueue<String>();
         var subscription =
-                billing.subscribe("bills.*", each -> bills.add(each.message().text()), terms);
+                billing.subscribe("bills.*", each -> bills.add(each.message().text()), options);
         var letter = awaitDeadLetters(subscription, 1).getFirst();
         assertThat(letter.header(DeadLetter.TOPIC)).contains("bills.*");
         subscription.deadLetters().orElseThrow().replay(_ -> true);
@@ -76,12 +76,12 @@ class RabbitmqExistingQueuesTest extends WithOtherProgram {
         var queue = plainQueue("shop");
         var routes = "orders=amq.topic/%1$s.*.order.#,bills=amq.topic/%1$s.#".formatted(exchange);
         var broker = broker(settings.with(RabbitmqOptions.ROUTES, routes));
-        broker.subscribe("bills", _ -> {}, Terms.exactQueue(queue)).close();
+        broker.subscribe("bills", _ -> {}, SubscriptionOptions.exactQueue(queue)).close();
         var got =
                 received(
                         broker(settings.with(RabbitmqOptions.ROUTES, routes)),
                         "orders",
-                        Terms.exactQueue(queue));
+                        SubscriptionOptions.exactQueue(queue));
         for (var key : List.of("order", "eu.order", "eu.bill", "eu.order.a.b")) {
             send("amq.topic", exchange + "." + key, List.of(key));
         }
@@ -93,7 +93,8 @@ class RabbitmqExistingQueuesTest extends WithOtherProgram {
     void aQueueThatIsCreatedUnderAnExactNameCanStillBeDeclaredByItsOwner() throws Exception {
         var broker = broker(settings);
         var subscription =
-                broker.subscribe("orders", _ -> {}, Terms.exactQueue(exchange + ".orders"));
+                broker.subscribe(
+                        "orders", _ -> {}, SubscriptionOptions.exactQueue(exchange + ".orders"));
         subscription.close();
         broker.publish("orders", Message.of("1"));
         assertThat(other.messageCount(plainQueue("orders"))).isEqualTo(1);
@@ -103,8 +104,8 @@ class RabbitmqExistingQueuesTest extends WithOtherProgram {
     @Test
     void aUserWhoMayOnlyReadConsumesAQueueThatItsOwnerHasCreated() throws Exception {
         var owner = broker(settings);
-        owner.subscribe("orders", _ -> {}, Terms.queue("billing")).close();
-        var got = received(broker(as("watcher")), "orders", Terms.queue("billing"));
+        owner.subscribe("orders", _ -> {}, SubscriptionOptions.queue("billing")).close();
+        var got = received(broker(as("watcher")), "orders", SubscriptionOptions.queue("billing"));
         owner.publish("orders", Message.of("1"));
         assertThat(got.take()).isEqualTo("1");
     }
@@ -115,7 +116,10 @@ class RabbitmqExistingQueuesTest extends WithOtherProgram {
         send("", queue, List.of("good", "bad"));
         var subscription =
                 broker(as("watcher"))
-                        .subscribe("orders", WithOtherProgram::refuseBad, Terms.exactQueue(queue));
+                        .subscribe(
+                                "orders",
+                                WithOtherProgram::refuseBad,
+                                SubscriptionOptions.exactQueue(queue));
 
         eventually(() -> subscription.status().failedAttempts() >= 2);
         assertThat(subscription.status().failure().orElseThrow())
@@ -131,7 +135,10 @@ class RabbitmqExistingQueuesTest extends WithOtherProgram {
         send("", queue, List.of("bad"));
         var subscription =
                 broker(as("porter"))
-                        .subscribe("orders", WithOtherProgram::refuseBad, Terms.exactQueue(queue));
+                        .subscribe(
+                                "orders",
+                                WithOtherProgram::refuseBad,
+                                SubscriptionOptions.exactQueue(queue));
         assertThat(awaitDeadLetters(subscription, 1)).map(Message::text).containsExactly("bad");
     }
 
@@ -145,7 +152,7 @@ class RabbitmqExistingQueuesTest extends WithOtherProgram {
             throws Exception {
         var broker = broker(settings);
         var got = new LinkedBlockingQueue<Message>();
-        broker.subscribe("bills", each -> got.add(each.message()), Terms.alone());
+        broker.subscribe("bills", each -> got.add(each.message()), SubscriptionOptions.defaults());
         var original = new LinkedBlockingQueue<Message>();
         broker.subscribe(
                 "orders",
@@ -154,7 +161,7 @@ class RabbitmqExistingQueuesTest extends WithOtherProgram {
                     broker.publish("bills", Message.of("bill"));
                     refuseBad(each);
                 },
-                Terms.queue("billing"));
+                SubscriptionOptions.queue("billing"));
         var bytes = new byte[] {0, -1, 10};
         var time = Instant.parse("2020-01-02T03:04:05Z");
         var properties =
@@ -186,13 +193,23 @@ class RabbitmqExistingQueuesTest extends WithOtherProgram {
     @Test
     void termsThatRabbitmqCannotFollowAreRefused() {
         var broker = broker(settings);
-        var billing = Terms.queue("billing");
+        var billing = SubscriptionOptions.queue("billing");
         assertThatThrownBy(() -> received(broker, "orders", billing.fromBeginning()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("remove the start");
-        assertThatThrownBy(() -> received(broker, "orders", Terms.exactQueue("q".repeat(256))))
+        assertThatThrownBy(
+                        () ->
+                                received(
+                                        broker,
+                                        "orders",
+                                        SubscriptionOptions.exactQueue("q".repeat(256))))
                 .hasMessageContaining("255 bytes");
-        assertThatThrownBy(() -> received(broker, "orders", Terms.exactQueue("q").deadLetters("q")))
+        assertThatThrownBy(
+                        () ->
+                                received(
+                                        broker,
+                                        "orders",
+                                        SubscriptionOptions.exactQueue("q").deadLetters("q")))
                 .hasMessageContaining("its own dead letters");
     }
 }

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.rabbitmq.RabbitmqOptions.Mechanism;
@@ -83,7 +83,7 @@ class RabbitmqLoginTest {
 
     private static void assertDelivers(Settings settings) throws InterruptedException {
         try (var broker = broker(settings)) {
-            var got = received(broker, "orders", Terms.alone());
+            var got = received(broker, "orders", SubscriptionOptions.defaults());
             broker.publish("orders", Message.of("1"));
             assertThat(got.take()).isEqualTo("1");
         }
@@ -91,7 +91,7 @@ class RabbitmqLoginTest {
 
     private static void assertRefused(Settings settings, String option) {
         try (var broker = broker(settings)) {
-            assertThatThrownBy(() -> received(broker, "orders", Terms.alone()))
+            assertThatThrownBy(() -> received(broker, "orders", SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining(option);
         }

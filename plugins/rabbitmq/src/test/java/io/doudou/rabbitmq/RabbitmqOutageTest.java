@@ -11,7 +11,7 @@ import static java.util.function.Predicate.not;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
@@ -54,16 +54,16 @@ class RabbitmqOutageTest {
         var shouldStop = new AtomicBoolean();
         try (var broker = broker();
                 var publisher = broker()) {
-            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
-            var alone = receivedSet(broker, "orders", Terms.alone());
-            broker.subscribe("orders", _ -> {}, Terms.queue("archive")).close();
+            var shared = receivedSet(broker, "orders", SubscriptionOptions.queue("billing"));
+            var alone = receivedSet(broker, "orders", SubscriptionOptions.defaults());
+            broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("archive")).close();
             server.saveQueues();
             var publishing = Thread.ofVirtual().start(() -> publish(publisher, stored, shouldStop));
             eventually(() -> stored.size() >= 200);
             server.kill();
             eventually(() -> isFailing(broker.workers()));
             // A subscription made during the outage starts when the server is back.
-            var late = receivedSet(broker, "orders", Terms.alone());
+            var late = receivedSet(broker, "orders", SubscriptionOptions.defaults());
             server.begin();
             var before = stored.size();
             eventually(() -> stored.size() > before + 100 && !late.isEmpty());
@@ -71,7 +71,10 @@ class RabbitmqOutageTest {
             publishing.join();
             awaitAll(stored, shared, broker);
             awaitAll(stored, alone, broker);
-            awaitAll(stored, receivedSet(broker, "orders", Terms.queue("archive")), broker);
+            awaitAll(
+                    stored,
+                    receivedSet(broker, "orders", SubscriptionOptions.queue("archive")),
+                    broker);
             assertThat(broker.workers()).allMatch(each -> each.restarts() == 0);
             eventually(() -> !isFailing(broker.workers()));
         }
@@ -163,7 +166,7 @@ class RabbitmqOutageTest {
     void aSubscriptionWhoseQueueWasDeletedGetsAnotherOne() throws Exception {
         try (var broker = broker();
                 var other = server.connect()) {
-            var got = receivedSet(broker, "orders", Terms.queue("billing"));
+            var got = receivedSet(broker, "orders", SubscriptionOptions.queue("billing"));
             broker.publish("orders", Message.of("before"));
             eventually(() -> got.contains("before"));
             var queue = settings.get(RabbitmqOptions.EXCHANGE) + ":orders:billing";
@@ -200,8 +203,8 @@ class RabbitmqOutageTest {
         try (var broker = broker();
                 var other = broker();
                 var publisher = broker()) {
-            var shared = receivedSet(broker, "orders", Terms.queue("billing"));
-            var alone = receivedSet(other, "orders", Terms.alone());
+            var shared = receivedSet(broker, "orders", SubscriptionOptions.queue("billing"));
+            var alone = receivedSet(other, "orders", SubscriptionOptions.defaults());
             publisher.publish("orders", Message.of("before"));
             eventually(() -> shared.contains("before") && alone.contains("before"));
             disaster.happen();
@@ -227,7 +230,7 @@ class RabbitmqOutageTest {
                         .with(RabbitmqOptions.PASSWORD, "right");
         try (var broker = new RabbitmqBroker(clerk, Ticker.system(), new Random());
                 var publisher = broker()) {
-            var got = receivedSet(broker, "orders", Terms.alone());
+            var got = receivedSet(broker, "orders", SubscriptionOptions.defaults());
             server.control("change_password", "clerk", "another");
             server.control("close_all_connections", "--vhost", "/", "the password was changed");
             eventually(() -> broker.workers().toString().contains("GDD_RABBITMQ_PASSWORD"));

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Message;
 import io.doudou.broker.Subscription;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Tag;
@@ -27,7 +27,8 @@ import java.util.stream.IntStream;
 @Tag("system")
 class RabbitmqPrefetchTest extends WithOtherProgram {
 
-    private static final Terms BILLING = Terms.queue("billing").drain(Duration.ZERO);
+    private static final SubscriptionOptions BILLING =
+            SubscriptionOptions.queue("billing").drain(Duration.ZERO);
     private static final String POISON = "20";
 
     private final String queue = exchange + ":orders:billing";

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
@@ -41,7 +41,7 @@ class RabbitmqRefusalsTest {
     void aRefusedLoginEndsTheStartAndSaysWhy(String address, String reason) {
         var refused = settings.with(RabbitmqOptions.ADDRESS, address.formatted(server.address()));
         try (var broker = broker(refused)) {
-            assertThatThrownBy(() -> received(broker, "orders", Terms.alone()))
+            assertThatThrownBy(() -> received(broker, "orders", SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll(reason, server.address())
                     .hasMessageNotContaining("wrong");
@@ -66,7 +66,7 @@ class RabbitmqRefusalsTest {
     void aUserWithoutRightsToWriteIsToldSo() throws Exception {
         try (var owner = broker(settings);
                 var reader = broker(as("reader", settings))) {
-            received(owner, "orders", Terms.alone());
+            received(owner, "orders", SubscriptionOptions.defaults());
             assertThatThrownBy(() -> reader.publish("orders", Message.of("1")))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContainingAll("refuses this", "set_permissions");
@@ -79,7 +79,7 @@ class RabbitmqRefusalsTest {
         var clerks = settings.with(RabbitmqOptions.EXCHANGE, "clerks");
         try (var owner = broker(clerks);
                 var clerk = broker(as("clerk", clerks))) {
-            var got = received(owner, "orders", Terms.alone());
+            var got = received(owner, "orders", SubscriptionOptions.defaults());
             var others = Thread.ofVirtual().start(() -> publishNumbers(clerk, 50));
             for (int i = 0; i < 5; i++) {
                 assertThatThrownBy(() -> clerk.publish("salaries", Message.of("1")))
@@ -97,7 +97,7 @@ class RabbitmqRefusalsTest {
     void aFullQueueRefusesMessagesAndSaysSo() throws Exception {
         var small = settings.with(RabbitmqOptions.QUEUE_MESSAGES_MAX, 2);
         try (var broker = broker(small)) {
-            broker.subscribe("orders", _ -> {}, Terms.queue("billing")).close();
+            broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("billing")).close();
             assertThatThrownBy(() -> publishNumbers(broker, 10))
                     .isInstanceOf(Unknown.class)
                     .hasMessageContainingAll("orders", "full");
@@ -107,7 +107,7 @@ class RabbitmqRefusalsTest {
     @Test
     void headersThatDoNotFitAreRefusedAndTheNextMessageIsStored() throws Exception {
         try (var broker = broker(settings)) {
-            var got = received(broker, "orders", Terms.alone());
+            var got = received(broker, "orders", SubscriptionOptions.defaults());
             var long64k = "\u20ac".repeat(60_000);
             assertThatThrownBy(() -> broker.publish("orders", Message.of("1").with("A", long64k)))
                     .isInstanceOf(IllegalArgumentException.class)
@@ -121,7 +121,7 @@ class RabbitmqRefusalsTest {
     @Test
     void aServerThatIsShortOfDiskSaysSoToPublishersAndGoesOnLater() throws Exception {
         try (var broker = broker(settings)) {
-            var got = received(broker, "orders", Terms.alone());
+            var got = received(broker, "orders", SubscriptionOptions.defaults());
             broker.publish("orders", Message.of("before"));
             server.control("set_disk_free_limit", "1000000GB");
             assertThatThrownBy(
@@ -151,12 +151,12 @@ class RabbitmqRefusalsTest {
                         .with(RabbitmqOptions.TLS_KEY, "" + server.clerk().key());
         var trusted = encrypted.with(RabbitmqOptions.TRUST, server.certificate().toString());
         try (var broker = broker(trusted)) {
-            var got = received(broker, "orders", Terms.alone());
+            var got = received(broker, "orders", SubscriptionOptions.defaults());
             broker.publish("orders", Message.of("1"));
             assertThat(got.take()).isEqualTo("1");
         }
         try (var broker = broker(encrypted)) {
-            assertThatThrownBy(() -> received(broker, "orders", Terms.alone()))
+            assertThatThrownBy(() -> received(broker, "orders", SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("GDD_RABBITMQ_TRUST");
         }

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 
@@ -31,7 +31,10 @@ class RabbitmqRoutesTest extends WithOtherProgram {
         other.exchangeDeclare(shop, "topic", true);
         var got = new LinkedBlockingQueue<Message>();
         routed("orders=%1$s/order.*, orders=%1$s/refund.#".formatted(shop))
-                .subscribe("orders", each -> got.add(each.message()), Terms.queue("billing"));
+                .subscribe(
+                        "orders",
+                        each -> got.add(each.message()),
+                        SubscriptionOptions.queue("billing"));
         for (var key : List.of("order.placed", "invoice.sent", "refund.paid.late")) {
             send(shop, key, List.of(""));
         }
@@ -51,13 +54,14 @@ class RabbitmqRoutesTest extends WithOtherProgram {
         broker.publish("jobs", Message.of("2"));
 
         assertThat(other.basicGet(bills, true).getProps().getCorrelationId()).isEqualTo("c-1");
-        assertThat(received(broker, "jobs", Terms.exactQueue(jobs)).take()).isEqualTo("2");
+        assertThat(received(broker, "jobs", SubscriptionOptions.exactQueue(jobs)).take())
+                .isEqualTo("2");
     }
 
     @Test
     void aRouteThatLeadsNowhereFailsItsMessagesAndNoOthers() throws Exception {
         var broker = routed("bills=%1$s,jobs=/%1$s,orders=%1$s/order.*".formatted(shop));
-        var got = received(broker, "stock", Terms.alone());
+        var got = received(broker, "stock", SubscriptionOptions.defaults());
         var message = Message.of("1");
         assertThatThrownBy(() -> broker.publish("bills", message))
                 .isInstanceOf(Unreachable.class)
@@ -68,7 +72,7 @@ class RabbitmqRoutesTest extends WithOtherProgram {
         assertThatThrownBy(() -> broker.publish("orders", message))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("without wildcards");
-        assertThatThrownBy(() -> received(broker, "jobs", Terms.queue("billing")))
+        assertThatThrownBy(() -> received(broker, "jobs", SubscriptionOptions.queue("billing")))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("exact queue");
         broker.publish("stock", message);
@@ -78,7 +82,7 @@ class RabbitmqRoutesTest extends WithOtherProgram {
     @Test
     void aSubscriptionWaitsUntilTheOwnerHasCreatedTheExchange() throws Exception {
         var broker = routed("orders=" + shop);
-        var got = received(broker, "orders", Terms.queue("billing"));
+        var got = received(broker, "orders", SubscriptionOptions.queue("billing"));
         assertThat(broker.workers().toString()).contains("no exchange '" + shop);
         other.exchangeDeclare(shop, "fanout", true);
         eventually(
@@ -92,7 +96,10 @@ class RabbitmqRoutesTest extends WithOtherProgram {
     @Test
     void theCopiesOfDeadLettersFollowTheRouteOfTheirTopic() throws Exception {
         routed("orders.dead=" + exchange)
-                .subscribe("orders", WithOtherProgram::refuseBad, Terms.queue("billing"));
+                .subscribe(
+                        "orders",
+                        WithOtherProgram::refuseBad,
+                        SubscriptionOptions.queue("billing"));
         var copies = plainQueue("copies");
         other.queueBind(copies, exchange, "orders.dead");
         send(exchange, "orders", List.of("bad"));

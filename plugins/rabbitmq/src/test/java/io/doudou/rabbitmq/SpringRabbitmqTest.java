@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.codec.JsonCodec;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
@@ -45,7 +45,7 @@ class SpringRabbitmqTest extends WithOtherProgram {
             broker.subscribe(
                     "orders",
                     billing.list().getFirst().receiver(),
-                    Terms.exactQueue("billing.orders"));
+                    SubscriptionOptions.exactQueue("billing.orders"));
 
             shop.await(
                     () ->

@@ -3,7 +3,7 @@ package io.doudou.redis;
 import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Dispatcher.Result;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 import io.doudou.redis.HeldEntries.Held;
 import io.doudou.redis.stream.Member;
@@ -34,7 +34,7 @@ final class EntryDelivery {
 
     private final TopicStream stream;
     private final Member member;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final HeldEntries held;
     private final Dispatcher dispatcher;
     private final RedisDeadLetters deadLetters;
@@ -44,14 +44,14 @@ final class EntryDelivery {
     EntryDelivery(
             TopicStream stream,
             Member member,
-            Terms terms,
+            SubscriptionOptions options,
             HeldEntries held,
             Dispatcher dispatcher,
             RedisDeadLetters deadLetters,
             Ticker ticker) {
         this.stream = stream;
         this.member = member;
-        this.terms = terms;
+        this.options = options;
         this.held = held;
         this.dispatcher = dispatcher;
         this.deadLetters = deadLetters;
@@ -94,7 +94,7 @@ final class EntryDelivery {
         }
         acknowledge();
         long ownCrashes = next.entry().crashes() - 1;
-        var isPoison = ownCrashes >= terms.attemptsMax();
+        var isPoison = ownCrashes >= options.attemptsMax();
         if (!isPoison) {
             stream.pending(member).charge(next.entry());
         }

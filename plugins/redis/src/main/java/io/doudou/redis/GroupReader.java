@@ -2,7 +2,7 @@ package io.doudou.redis;
 
 import io.doudou.broker.Message;
 import io.doudou.broker.MessageBudget;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.redis.HeldEntries.Held;
 import io.doudou.redis.stream.EntryId;
 import io.doudou.redis.stream.Member;
@@ -11,8 +11,8 @@ import io.doudou.redis.stream.StreamMessage;
 import io.doudou.redis.stream.TopicStream;
 import io.doudou.redis.wire.Connection;
 import io.doudou.time.Ticker;
-
 import io.doudou.time.pace.Backoff;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -29,10 +29,9 @@ final class GroupReader {
     /** The pause while entries wait for other members, or for memory; it doubles. */
     private static final Backoff BACKOFF = Backoff.ofMillis(1, 128);
 
-
     private final TopicStream stream;
     private final Member member;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final HeldEntries held;
     private final EntryDelivery delivery;
     private final PendingEntries pending;
@@ -60,25 +59,25 @@ final class GroupReader {
     GroupReader(
             TopicStream stream,
             Member member,
-            Terms terms,
+            SubscriptionOptions options,
             HeldEntries held,
             EntryDelivery delivery,
             Ticker ticker) {
         this.stream = stream;
         this.member = member;
-        this.terms = terms;
+        this.options = options;
         this.held = held;
         this.delivery = delivery;
         this.pending = stream.pending(member);
         this.order = new KeyOrder(pending, held);
         this.ticker = ticker;
-        this.start = terms.start().map(time -> EntryId.before(time).toString()).orElse("$");
+        this.start = options.start().map(time -> EntryId.before(time).toString()).orElse("$");
         this.takeoverDueNanos = ticker.nanos();
     }
 
     /** Joins the group. One that the server has lost begins after the last entry that was seen. */
     void join() {
-        var newest = stream.join(member, start, terms.waitingMax());
+        var newest = stream.join(member, start, options.waitingMax());
         start = start.equals("$") ? newest : start;
     }
 
@@ -102,7 +101,7 @@ final class GroupReader {
             isRecovering = hold(pending.recover(batchSize(), held::contains), true);
         }
         takeOverIfDue();
-        var hasRoom = budget.hasRoom(held.running() < terms.concurrency());
+        var hasRoom = budget.hasRoom(held.running() < options.concurrency());
         if (!held.hasWaiting() && hasRoom) {
             var batch = stream.read(connection, member, batchSize(), wait);
             if (!hold(batch.entries(), batch.isShared())) {
@@ -114,7 +113,7 @@ final class GroupReader {
     }
 
     private void takeOverIfDue() {
-        if (terms.queue().isPresent() && ticker.nanos() - takeoverDueNanos >= 0) {
+        if (options.queue().isPresent() && ticker.nanos() - takeoverDueNanos >= 0) {
             var isFound =
                     hold(pending.takeOver(stream.silence(), batchSize(), held::contains), true);
             takeoverDueNanos = ticker.nanos() + (isFound ? 0 : TAKEOVER_INTERVAL.toNanos());

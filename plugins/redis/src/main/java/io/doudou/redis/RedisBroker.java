@@ -23,8 +23,8 @@ import io.doudou.redis.wire.Server;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
-
 import io.doudou.time.pace.Backoff;
+
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -163,9 +163,9 @@ public final class RedisBroker implements Broker {
     }
 
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         subscriptions.requireOpen(topic);
-        var subscription = new RedisSubscription(this, stream(topic), topic, receiver, terms);
+        var subscription = new RedisSubscription(this, stream(topic), topic, receiver, options);
         try {
             join(subscription);
         } catch (RuntimeException failure) {

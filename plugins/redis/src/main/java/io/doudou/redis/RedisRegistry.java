@@ -4,6 +4,7 @@ import io.doudou.api.Api;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
 import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.option.Settings;
 import io.doudou.plugin.OwnAddress;
 import io.doudou.plugin.PluginOptions;
@@ -189,33 +190,33 @@ public final class RedisRegistry implements Registry {
 
             @Override
             public List<Figure> figures() {
-                return RedisRegistry.this.figures();
+                return Figure.listOf(RedisRegistry.this.metrics());
             }
         };
     }
 
-    private List<Figure> figures() {
+    private List<Metric> metrics() {
         var listing = list.listing();
         var last = list.last();
         double age = listing.isRead() ? (ticker.nanos() - listing.readNanos()) / 1e9 : Double.NaN;
         return List.of(
-                Figure.gauge(
+                Metric.gauge(
                         "doudou_redis_entries",
                         "Entries of the list of services.",
                         listing.entries().size()),
-                Figure.gauge(
+                Metric.gauge(
                         "doudou_redis_odd_entries",
                         "Entries without a callable address.",
                         updates.invalidEntries()),
-                Figure.gauge(
+                Metric.gauge(
                         "doudou_redis_list_age_seconds",
                         "How long ago the list was read; NaN: never.",
                         age),
-                Figure.counter(
+                Metric.counter(
                         "doudou_redis_reads_total",
                         "Attempts to read the list.",
                         (double) last.count()),
-                Figure.counter(
+                Metric.counter(
                         "doudou_redis_reads_failed_total",
                         "Attempts to read the list that failed.",
                         (double) last.failed()));

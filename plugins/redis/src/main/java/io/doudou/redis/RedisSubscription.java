@@ -6,8 +6,8 @@ import io.doudou.broker.MessageBudget;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Reception;
 import io.doudou.broker.Subscription;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.SubscriptionStatus;
-import io.doudou.broker.Terms;
 import io.doudou.fault.ServiceException;
 import io.doudou.redis.stream.Member;
 import io.doudou.redis.stream.TopicStream;
@@ -58,7 +58,7 @@ final class RedisSubscription implements Subscription {
     private final RedisBroker broker;
     private final TopicStream stream;
     private final String topic;
-    private final Terms terms;
+    private final SubscriptionOptions options;
     private final Member member;
     private final Dispatcher dispatcher;
     private final HeldEntries held = new HeldEntries(MessageBudget.ofMemory());
@@ -74,19 +74,23 @@ final class RedisSubscription implements Subscription {
     private boolean isFresh;
 
     RedisSubscription(
-            RedisBroker broker, TopicStream stream, String topic, Receiver receiver, Terms terms) {
+            RedisBroker broker,
+            TopicStream stream,
+            String topic,
+            Receiver receiver,
+            SubscriptionOptions options) {
         this.broker = broker;
         this.stream = stream;
         this.topic = topic;
-        this.terms = terms;
+        this.options = options;
         var ticker = broker.ticker();
         var random = broker.office().random();
         var name = new UUID(random.nextLong(), random.nextLong()).toString();
-        this.member = TopicStream.member(terms, name);
-        var store = new RedisDeadLetters(broker.redis(), stream.deadLettersKey(member, terms));
-        this.dispatcher = new Dispatcher(broker.office(), topic, receiver, terms, store);
-        this.delivery = new EntryDelivery(stream, member, terms, held, dispatcher, store, ticker);
-        this.reader = new GroupReader(stream, member, terms, held, delivery, ticker);
+        this.member = TopicStream.member(options, name);
+        var store = new RedisDeadLetters(broker.redis(), stream.deadLettersKey(member, options));
+        this.dispatcher = new Dispatcher(broker.office(), topic, receiver, options, store);
+        this.delivery = new EntryDelivery(stream, member, options, held, dispatcher, store, ticker);
+        this.reader = new GroupReader(stream, member, options, held, delivery, ticker);
         this.worker =
                 broker.background()
                         .create("redis-subscription-" + topic, this::work)
@@ -134,7 +138,7 @@ final class RedisSubscription implements Subscription {
     void heartbeat() {
         var unfinished = held.unfinished();
         if (!closing.get()) {
-            stream.heartbeat(member, terms.waitingMax(), unfinished);
+            stream.heartbeat(member, options.waitingMax(), unfinished);
         } else if (!unfinished.isEmpty()) {
             stream.keep(member, unfinished);
         }
@@ -155,7 +159,7 @@ final class RedisSubscription implements Subscription {
             dispatcher.close();
             return;
         }
-        if (terms.queue().isPresent()) {
+        if (options.queue().isPresent()) {
             dispatcher.close();
         }
         try {
@@ -170,7 +174,7 @@ final class RedisSubscription implements Subscription {
     /** Without a queue, pending messages are processed first, within the drain time. */
     private void awaitEnd() throws InterruptedException {
         var ticker = broker.ticker();
-        long end = ticker.nanos() + terms.drain().toNanos();
+        long end = ticker.nanos() + options.drain().toNanos();
         for (wake(); !worker.join(WAKE_INTERVAL); wake()) {
             if (ticker.nanos() - end >= 0) {
                 dispatcher.close(Duration.ZERO);
@@ -229,7 +233,7 @@ final class RedisSubscription implements Subscription {
                 delivery.rewind();
             }
         }
-        var hasMore = terms.queue().isEmpty();
+        var hasMore = options.queue().isEmpty();
         while (hasMore && !held.hasReturned()) {
             hasMore = reader.step(connection, Duration.ZERO);
         }

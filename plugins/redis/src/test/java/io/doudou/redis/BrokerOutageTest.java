@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.broker.Broker;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.call.CallScope;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
@@ -49,7 +49,7 @@ import java.util.stream.IntStream;
 class BrokerOutageTest {
 
     private static final Duration SOON = Duration.ofSeconds(20);
-    private static final Terms BILLING = Terms.queue("billing");
+    private static final SubscriptionOptions BILLING = SubscriptionOptions.queue("billing");
 
     @AutoClose private final RedisServer server = RedisServer.start();
 
@@ -58,13 +58,13 @@ class BrokerOutageTest {
         try (var durable = RedisServer.startDurable();
                 var here = broker(durable.settings(), 1);
                 var there = broker(durable.settings(), 2)) {
-            var alone = receivedSet(here, "orders", Terms.alone());
+            var alone = receivedSet(here, "orders", SubscriptionOptions.defaults());
             var shared = ConcurrentHashMap.<String>newKeySet();
             for (int i = 0; i < 2; i++) {
                 here.subscribe(
                         "orders",
                         each -> shared.add(each.message().text()),
-                        Terms.queue("billing"));
+                        SubscriptionOptions.queue("billing"));
             }
             var half = new CountDownLatch(1);
             var publishing = Thread.ofVirtual().start(() -> publishAll(there, 600, half));
@@ -80,7 +80,7 @@ class BrokerOutageTest {
     void subscriptionsGoOnWhenTheServerHasForgottenThem() throws Exception {
         try (var here = broker(server.settings(), 1);
                 var there = broker(server.settings(), 2)) {
-            var got = receivedSet(here, "orders", Terms.queue("billing"));
+            var got = receivedSet(here, "orders", SubscriptionOptions.queue("billing"));
             there.publish("orders", Message.of("before"));
             eventually(SOON, () -> got.contains("before"));
             server.kill();
@@ -169,11 +169,14 @@ class BrokerOutageTest {
         var dead = new DeadMember();
         try (var here = broker(quick, 1)) {
             var deadLetters = new LinkedBlockingQueue<Message>();
-            here.subscribe("orders.dead", got -> deadLetters.add(got.message()), Terms.alone());
+            here.subscribe(
+                    "orders.dead",
+                    got -> deadLetters.add(got.message()),
+                    SubscriptionOptions.defaults());
             here.publish("orders", Message.of("poison"));
             dead.take();
             dead.takeAgain();
-            var once = Terms.queue("billing").attempts(1);
+            var once = SubscriptionOptions.queue("billing").attempts(1);
             here.subscribe("orders", delivery -> deadLetters.add(delivery.message()), once);
             var deadLetter = deadLetters.take();
             assertThat(deadLetter.text()).isEqualTo("poison");
@@ -203,7 +206,7 @@ class BrokerOutageTest {
     void anAbandonedQueueKeepsItsLimit() throws Exception {
         try (var here = broker(server.settings().with(RedisOptions.KEPT, 100), 1);
                 var log = new LogLines(RedisBroker.class)) {
-            here.subscribe("orders", delivery -> {}, Terms.queue("billing")).close();
+            here.subscribe("orders", delivery -> {}, SubscriptionOptions.queue("billing")).close();
             for (int i = 0; i < 1000; i++) {
                 here.publish("orders", Message.of("" + i));
             }
@@ -229,7 +232,7 @@ class BrokerOutageTest {
         try (var managed = RedisServer.start("--rename-command", "CLIENT", "");
                 var here = broker(managed.settings(), 1)) {
             var shared = subscribed(here);
-            var alone = received(here, "orders", Terms.alone());
+            var alone = received(here, "orders", SubscriptionOptions.defaults());
             here.publish("orders", Message.of("1"));
             eventually(SOON, () -> shared.contains("1") && alone.contains("1"));
         }
@@ -238,7 +241,7 @@ class BrokerOutageTest {
     @Test
     void aBatchIsStoredUntilAQueueIsFull() throws Exception {
         var stream = new TopicStream(server.client(), "orders", Optional.empty(), 100, SOON);
-        stream.join(TopicStream.member(Terms.queue("mails"), "a"), "$", 5);
+        stream.join(TopicStream.member(SubscriptionOptions.queue("mails"), "a"), "$", 5);
         stream.join(TopicStream.member(BILLING, "b"), "$", 3);
         var three = Collections.nCopies(3, new NewMessage(new byte[] {'{', '}'}, new byte[1]));
         assertThat(stream.publish(three.subList(0, 2))).isEqualTo(new Stored(2, "", ""));
@@ -318,7 +321,7 @@ class BrokerOutageTest {
     }
 
     private static BlockingQueue<String> subscribed(Broker broker) {
-        return received(broker, "orders", Terms.queue("billing"));
+        return received(broker, "orders", SubscriptionOptions.queue("billing"));
     }
 
     private static boolean isReceived(Broker broker, BlockingQueue<String> got) {

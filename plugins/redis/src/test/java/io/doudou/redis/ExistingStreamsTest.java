@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.call.CallScope;
 import io.doudou.fault.Malformed;
 import io.doudou.option.Settings;
@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 @Timeout(60)
 class ExistingStreamsTest {
 
-    private static final Terms BILLING = Terms.queue("billing");
+    private static final SubscriptionOptions BILLING = SubscriptionOptions.queue("billing");
 
     @AutoClose private final RedisServer server = RedisServer.start();
 
@@ -88,8 +88,8 @@ class ExistingStreamsTest {
         server.execute("XGROUP", "CREATE", "shop:orders", "billing", "299-0");
         try (var broker = broker(foreign().with(RedisOptions.KEPT, 1), 1)) {
             var got = new LinkedBlockingQueue<Message>();
-            var terms = Terms.exactQueue("billing").fromBeginning();
-            var billing = broker.subscribe("orders", each -> got.add(each.message()), terms);
+            var options = SubscriptionOptions.exactQueue("billing").fromBeginning();
+            var billing = broker.subscribe("orders", each -> got.add(each.message()), options);
             var first = got.take();
             assertThat(first.text()).isEqualTo("{\"n\":\"300\"}");
             assertThat(first.offset()).contains("300-0");
@@ -108,7 +108,7 @@ class ExistingStreamsTest {
                 .forEach(id -> server.execute("XADD", "shop:orders", id, "id", id));
         try (var broker = broker(foreign(), 1)) {
             var later = received(broker, "orders", BILLING.from(Instant.ofEpochMilli(2)));
-            var all = received(broker, "orders", Terms.alone().fromBeginning());
+            var all = received(broker, "orders", SubscriptionOptions.defaults().fromBeginning());
             assertThat(later.take()).contains("2-0");
             assertThat(all.take()).contains("1-0");
         }
@@ -148,7 +148,12 @@ class ExistingStreamsTest {
     @Test
     void namesThatWouldLoseMessagesAreRefused() {
         try (var broker = broker(foreign(), 1)) {
-            assertThatThrownBy(() -> received(broker, "orders", Terms.exactQueue("alone:a")))
+            assertThatThrownBy(
+                            () ->
+                                    received(
+                                            broker,
+                                            "orders",
+                                            SubscriptionOptions.exactQueue("alone:a")))
                     .hasMessageContaining("temporary");
             assertThatThrownBy(() -> received(broker, "orders", BILLING.deadLetters("shop:orders")))
                     .hasMessageContaining("is a topic");

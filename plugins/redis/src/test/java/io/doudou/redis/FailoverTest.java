@@ -11,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.redis.option.RedisOptions;
@@ -31,7 +31,7 @@ import java.time.Duration;
 class FailoverTest {
 
     private static final Duration SOON = Duration.ofSeconds(60);
-    private static final Terms BILLING = Terms.queue("billing");
+    private static final SubscriptionOptions BILLING = SubscriptionOptions.queue("billing");
 
     @AutoClose private final RedisServer first = RedisServer.start("--repl-diskless-sync", "no");
     @AutoClose private final RedisServer second = RedisServer.start("--repl-diskless-sync", "no");

@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.option.Settings;
 import io.doudou.redis.option.RedisOptions;
 
@@ -33,14 +33,15 @@ import java.util.stream.IntStream;
 class RedisCrashTest {
 
     private static final Duration SOON = Duration.ofSeconds(30);
-    private static final Terms BILLING = Terms.queue("billing").attempts(2).drain(Duration.ZERO);
+    private static final SubscriptionOptions BILLING =
+            SubscriptionOptions.queue("billing").attempts(2).drain(Duration.ZERO);
 
     @AutoClose private final RedisServer server = RedisServer.start();
     @AutoClose private final Broker publisher = broker(server.settings(), 0);
 
     @Test
     void aMessageThatCrashesItsMembersIsTheOnlyDeadLetter() {
-        var dead = received(publisher, "orders.dead", Terms.alone());
+        var dead = received(publisher, "orders.dead", SubscriptionOptions.defaults());
         publisher.subscribe("orders", _ -> {}, BILLING).close();
         IntStream.range(0, 40).forEach(i -> publisher.publish("orders", Message.of("" + i)));
         Set<String> handled = ConcurrentHashMap.newKeySet();

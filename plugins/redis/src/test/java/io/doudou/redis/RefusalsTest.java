@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
@@ -169,7 +169,12 @@ class RefusalsTest {
             assertThatThrownBy(() -> broker.publish("orders", Message.of("1")))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("WRONGTYPE");
-            assertThatThrownBy(() -> broker.subscribe("orders", delivery -> {}, Terms.alone()))
+            assertThatThrownBy(
+                            () ->
+                                    broker.subscribe(
+                                            "orders",
+                                            delivery -> {},
+                                            SubscriptionOptions.defaults()))
                     .isInstanceOf(Unreachable.class)
                     .hasMessageContaining("WRONGTYPE");
         }

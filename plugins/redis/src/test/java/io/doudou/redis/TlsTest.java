@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.redis.option.RedisOptions;
@@ -44,7 +44,7 @@ class TlsTest {
                 var broker = new RedisBroker(settings, Ticker.system(), new Random(2))) {
             registry.register(service("users", "a"));
             assertThat(ids(registry)).containsExactly("a");
-            var got = received(broker, "orders", Terms.alone());
+            var got = received(broker, "orders", SubscriptionOptions.defaults());
             broker.publish("orders", Message.of("1"));
             assertThat(got.take()).isEqualTo("1");
         }

@@ -15,7 +15,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
 import io.doudou.plugin.PluginOptions;
@@ -103,7 +103,7 @@ class TroubledServerTest {
         try (var redis = new Redis(Server.of(settings, RedisOptions.ADDRESS), Ticker.system());
                 var connection = connected(redis)) {
             var stream = new TopicStream(redis, "orders", Optional.empty(), 10, SOON);
-            var member = TopicStream.member(Terms.alone(), "a");
+            var member = TopicStream.member(SubscriptionOptions.defaults(), "a");
             server.signal("STOP");
             assertThatThrownBy(() -> stream.read(connection, member, 1, Duration.ZERO))
                     .isInstanceOf(SocketTimeoutException.class);
@@ -164,7 +164,7 @@ class TroubledServerTest {
     }
 
     private static Set<String> subscribed(Broker broker) {
-        return receivedSet(broker, "orders", Terms.queue("billing"));
+        return receivedSet(broker, "orders", SubscriptionOptions.queue("billing"));
     }
 
     /** A connection that breaks at that moment says nothing of the login. */

@@ -8,7 +8,7 @@ import static io.doudou.testkit.Messaging.received;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.redis.option.RedisOptions;
 import io.doudou.task.WorkerStatus;
 import io.doudou.testkit.FailingTicker;
@@ -35,7 +35,7 @@ class UnexpectedFailuresTest {
     void aSubscriptionGoesOn() throws Exception {
         var ticker = new FailingTicker("doudou-redis-subscription");
         try (var broker = new RedisBroker(server.settings(), ticker, new Random(1))) {
-            var got = received(broker, "orders", Terms.queue("billing"));
+            var got = received(broker, "orders", SubscriptionOptions.queue("billing"));
             ticker.fail();
             broker.publish("orders", Message.of("after"));
             assertThat(got.take()).isEqualTo("after");

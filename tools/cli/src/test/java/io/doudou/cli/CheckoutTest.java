@@ -244,7 +244,7 @@ class CheckoutTest {
         assertThat(folder.resolve("first/io/doudou/source-tree")).exists();
 
         var reader =
-                checkout.resolve("tools/cli/src/main/java/io/doudou/cli/project/Checkout.java");
+                checkout.resolve("tools/cli/src/main/java/io/doudou/cli/scaffold/Checkout.java");
         var modified = Files.getLastModifiedTime(reader);
         var source = Files.readString(reader);
         Files.setLastModifiedTime(Files.writeString(reader, "does not compile"), modified);

@@ -7,7 +7,7 @@ import io.doudou.broker.Delivery;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
 import io.doudou.broker.Publisher;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.codec.binary.Encodings;
 import io.doudou.time.Ticker;
 
@@ -59,7 +59,7 @@ class TopicsTest {
         broker.subscribe(
                 "orders",
                 delivery -> keys.add(delivery.message().header(Message.KEY).orElse("none")),
-                Terms.alone());
+                SubscriptionOptions.defaults());
         publisherOf("placed").publish(placed(7));
         assertThat(keys.take()).isEqualTo("7");
     }
@@ -91,7 +91,7 @@ class TopicsTest {
     @Test
     void aMalformedMessageBecomesADeadLetter() throws Exception {
         var dead = new LinkedBlockingQueue<Delivery>();
-        broker.subscribe("orders.dead", dead::add, Terms.alone());
+        broker.subscribe("orders.dead", dead::add, SubscriptionOptions.defaults());
         listen();
         var cut = Message.of(new byte[] {0x12, 0x7F});
         broker.publish("orders", cut.with(Message.CONTENT_TYPE, "application/protobuf"));
@@ -105,7 +105,7 @@ class TopicsTest {
     @Test
     void anInvalidEventReachesNoListener() throws Exception {
         var dead = new LinkedBlockingQueue<Delivery>();
-        broker.subscribe("orders.dead", dead::add, Terms.alone());
+        broker.subscribe("orders.dead", dead::add, SubscriptionOptions.defaults());
         listen();
         publisherOf("placed").publish(placed(-1));
         assertThat(dead.take().message().header("Dead-Reason").orElseThrow())

@@ -2,7 +2,7 @@ package io.doudou.benchmarks;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 
 import java.util.Arrays;
 import java.util.concurrent.BlockingQueue;
@@ -61,7 +61,8 @@ final class BrokerSpeed implements AutoCloseable {
         return new BrokerSpeed(
                 arrived -> {
                     var subscription =
-                            subscriber.subscribe(TOPIC, _ -> arrived.run(), Terms.alone());
+                            subscriber.subscribe(
+                                    TOPIC, _ -> arrived.run(), SubscriptionOptions.defaults());
                     return new Client() {
                         @Override
                         public void publish(byte[] body) {

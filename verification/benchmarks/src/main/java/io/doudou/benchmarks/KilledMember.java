@@ -5,7 +5,7 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.DeadLetters;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -29,8 +29,8 @@ final class KilledMember {
     private static final Duration TIMEOUT = Duration.ofMinutes(1);
     private static final Pattern HANDLED = Pattern.compile("handled (\\d+);");
 
-    private static final Terms TERMS =
-            Terms.queue("killed")
+    private static final SubscriptionOptions OPTIONS =
+            SubscriptionOptions.queue("killed")
                     .attempts(2)
                     .backoff(Duration.ofMillis(1), Duration.ofMillis(1))
                     .concurrency(3);
@@ -44,7 +44,7 @@ final class KilledMember {
                 .subscribe(
                         System.getenv(TOPIC_VARIABLE),
                         each -> System.out.println("handled " + handle(each) + ";"),
-                        TERMS)
+                        OPTIONS)
                 .run();
     }
 
@@ -73,7 +73,7 @@ final class KilledMember {
         environment.put("GDD_SERVICE_NAME", "membersvc");
         environment.put(TOPIC_VARIABLE, topic);
         // The queue exists from now on, whenever the member joins it.
-        broker.subscribe(topic, _ -> {}, TERMS).close();
+        broker.subscribe(topic, _ -> {}, OPTIONS).close();
         try (var member = ServerProcess.startWithAllLibraries("member", environment)) {
             for (int number = 0; number < COUNT; number++) {
                 broker.publish(topic, Message.of("" + number).with(Message.KEY, "" + number % 7));
@@ -84,7 +84,7 @@ final class KilledMember {
             member.process().destroyForcibly().onExit().join();
             handled.addAll(reported(member));
         }
-        try (var heir = broker.subscribe(topic, each -> handled.add(handle(each)), TERMS)) {
+        try (var heir = broker.subscribe(topic, each -> handled.add(handle(each)), OPTIONS)) {
             var deadLetters = heir.deadLetters().orElseThrow();
             await(() -> wrong(handled, deadLetters).isEmpty());
             return wrong(handled, deadLetters);

@@ -2,7 +2,7 @@ package io.doudou.interop;
 
 import io.doudou.app.Application;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.option.Settings;
 import io.doudou.testkit.FreePort;
 
@@ -18,7 +18,7 @@ final class Rehearsal {
         var port = "" + FreePort.find();
         try (var node = member(arguments, Map.of("GDD_MEM_PORT", port))) {
             var address = node.serve(GreeterNode.greeter()).start().address();
-            node.broker().subscribe("heard", _ -> {}, Terms.alone());
+            node.broker().subscribe("heard", _ -> {}, SubscriptionOptions.defaults());
             node.broker().publish("heard", Message.of("hello"));
             call(arguments, "127.0.0.1:" + port, address);
             call(arguments, "127.0.0.1:" + port, address.replace("http:", "mucp:"));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.app.Backbone;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonReader;
 import io.doudou.http.Call;
@@ -96,7 +96,7 @@ class SlowConsumerTest {
                     take(Long.parseLong(delivery.message().text()), count);
                     all.countDown();
                 },
-                Terms.alone());
+                SubscriptionOptions.defaults());
         for (int i = 0; i < count; i++) {
             broker.publish("orders", Message.of("" + i));
         }

@@ -28,8 +28,8 @@ record DelayingBroker(Outbox outbox, Supplier<Instant> due) implements Broker, P
     }
 
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
-        return outbox.subscribe(topic, receiver, terms);
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
+        return outbox.subscribe(topic, receiver, options);
     }
 
     @Override

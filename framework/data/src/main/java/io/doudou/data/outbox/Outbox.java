@@ -238,8 +238,8 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
 
     /** Subscribes directly to the underlying broker. */
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
-        return broker.subscribe(topic, receiver, terms);
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
+        return broker.subscribe(topic, receiver, options);
     }
 
     @Override
@@ -279,7 +279,7 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
     @Override
     @SuppressWarnings("deprecation") // Earlier programs call it; metrics() returns the same.
     public List<Figure> figures() {
-        return new OutboxFigures(dispatcher, knownQueues()).at(ticker.now());
+        return Figure.listOf(new OutboxMetrics(dispatcher, knownQueues()).at(ticker.now()));
     }
 
     /** Delivers pending events for at most a few seconds, then stops delivering. */

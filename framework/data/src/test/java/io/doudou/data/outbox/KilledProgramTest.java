@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.data.Bounded;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
@@ -46,7 +46,7 @@ class KilledProgramTest {
 
         try (var database = Database.at(url);
                 var broker = Broker.inMemory(Ticker.system(), new Random(7))) {
-            var received = Messaging.received(broker, "orders", Terms.alone());
+            var received = Messaging.received(broker, "orders", SubscriptionOptions.defaults());
             try (var outbox = Outbox.of(database, broker)) {
                 assertThat(received.poll(60, TimeUnit.SECONDS)).isEqualTo("committed");
                 outbox.publish("orders", Message.of("later"));

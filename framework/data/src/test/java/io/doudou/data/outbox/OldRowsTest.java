@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.call.CallScope;
 
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,9 @@ class OldRowsTest {
         try (var rig = new OutboxRig("jdbc:h2:mem:old-rows")) {
             var got = new LinkedBlockingQueue<Map<String, String>>();
             rig.broker.subscribe(
-                    "orders", _ -> got.add(CallScope.current().metadata()), Terms.queue("billing"));
+                    "orders",
+                    _ -> got.add(CallScope.current().metadata()),
+                    SubscriptionOptions.queue("billing"));
             rig.database
                     .jooq()
                     .execute(

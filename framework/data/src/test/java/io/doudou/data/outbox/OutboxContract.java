@@ -8,11 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.testkit.Messaging;
 import io.doudou.time.Ticker;
 
@@ -38,7 +38,7 @@ abstract class OutboxContract {
     private final Broker memory = Broker.inMemory(Ticker.system(), new Random(7));
     private final RefusingBroker broker = new RefusingBroker(memory);
     private final BlockingQueue<String> received =
-            Messaging.received(memory, "orders", Terms.alone());
+            Messaging.received(memory, "orders", SubscriptionOptions.defaults());
 
     private String url;
     private Database database;
@@ -95,7 +95,10 @@ abstract class OutboxContract {
     @Test
     void theCallScopeIsDeliveredWithTheEvent() throws Exception {
         var headers = new LinkedBlockingQueue<Message>();
-        memory.subscribe("headed", delivery -> headers.add(delivery.message()), Terms.alone());
+        memory.subscribe(
+                "headed",
+                delivery -> headers.add(delivery.message()),
+                SubscriptionOptions.defaults());
         outbox.publish("headed", Message.of("x").with(Message.KEY, "7").with("Shop", "Berlin"));
         var message = headers.poll(30, TimeUnit.SECONDS);
         assertThat(message.header(Message.KEY)).contains("7");
@@ -143,7 +146,7 @@ abstract class OutboxContract {
                 });
         assertThat(next()).isEqualTo("good");
         awaitWaiting(2);
-        assertThat(figure("doudou_outbox_failing")).isEqualTo(1);
+        assertThat(metric("doudou_outbox_failing")).isEqualTo(1);
         assertThat(outbox.checks().getFirst().critical()).isFalse();
         assertThatIllegalStateException()
                 .isThrownBy(() -> outbox.checks().getFirst().inspection().look(null))
@@ -206,10 +209,10 @@ abstract class OutboxContract {
         assertThat(broker.published()).hasSize(300).doesNotContain("later");
     }
 
-    private double figure(String name) {
-        return outbox.figures().stream()
-                .filter(figure -> figure.name().equals(name))
-                .mapToDouble(Figure::value)
+    private double metric(String name) {
+        return outbox.metrics().stream()
+                .filter(metric -> metric.name().equals(name))
+                .mapToDouble(Metric::value)
                 .findFirst()
                 .orElseThrow();
     }
@@ -218,7 +221,7 @@ abstract class OutboxContract {
     private void awaitWaiting(int events) {
         eventually(
                 () ->
-                        figure("doudou_outbox_waiting") == events
-                                && figure("doudou_outbox_failing") == (events == 0 ? 0 : 1));
+                        metric("doudou_outbox_waiting") == events
+                                && metric("doudou_outbox_failing") == (events == 0 ? 0 : 1));
     }
 }

@@ -6,7 +6,7 @@ import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.StoredQueue;
 import io.doudou.data.Database;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.time.Ticker;
 
 import java.sql.Connection;
@@ -71,10 +71,10 @@ final class OutboxRig implements AutoCloseable {
         return database.jooq().fetchSingle("select count(*) from " + rows).get(0, Long.class);
     }
 
-    double figure(String name) {
-        return outbox.figures().stream()
-                .filter(figure -> figure.name().equals("doudou_outbox_" + name))
-                .mapToDouble(Figure::value)
+    double metric(String name) {
+        return outbox.metrics().stream()
+                .filter(metric -> metric.name().equals("doudou_outbox_" + name))
+                .mapToDouble(Metric::value)
                 .sum();
     }
 

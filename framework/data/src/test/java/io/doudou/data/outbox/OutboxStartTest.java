@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.data.Bounded;
 import io.doudou.data.Database;
 import io.doudou.data.StatementRefused;
@@ -33,7 +33,7 @@ class OutboxStartTest {
     @Test
     void publishingWaitsForTablesThatAreSlowToCreate() throws Exception {
         var url = "jdbc:sqlite:" + folder.resolve("shop.db");
-        var got = Messaging.received(broker, "orders", Terms.queue("billing"));
+        var got = Messaging.received(broker, "orders", SubscriptionOptions.queue("billing"));
         try (var database = Database.at(url);
                 var other = DriverManager.getConnection(url);
                 var lock = other.createStatement()) {

@@ -12,6 +12,7 @@ import io.doudou.broker.DirectDelivery;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.Terms;
 import io.doudou.data.Bounded;
 import io.doudou.data.Database;
@@ -36,7 +37,7 @@ import java.util.concurrent.CountDownLatch;
 /** What the queues of an outbox do about outages, crashes and absent subscribers. */
 class QueueTroubleTest {
 
-    private static final Terms BILLING = Terms.queue("billing");
+    private static final SubscriptionOptions BILLING = SubscriptionOptions.queue("billing");
     private static final Duration STEP = Duration.ofSeconds(10);
 
     private final String url = Databases.create(Dialect.H2);
@@ -57,7 +58,7 @@ class QueueTroubleTest {
                     begun.countDown();
                     Bounded.await(new CountDownLatch(1));
                 },
-                Terms.alone().drain(Duration.ZERO));
+                SubscriptionOptions.defaults().drain(Duration.ZERO));
         program.publish("a1", "a2");
         Bounded.await(begun);
         program.broker.close();
@@ -65,7 +66,7 @@ class QueueTroubleTest {
         program.close();
 
         program = new OutboxRig(url);
-        program.broker.subscribe("orders", this::handle, Terms.alone());
+        program.broker.subscribe("orders", this::handle, SubscriptionOptions.defaults());
         program.skipUntil(Duration.ofMillis(100), () -> handled.size() == 2);
         assertThat(handled).containsExactly("a1", "a2");
     }
@@ -74,7 +75,7 @@ class QueueTroubleTest {
     void anEventWaitsForTheFirstSubscriptionOfAProgramThatIsStarting() {
         program.publish("a1", "a2");
         eventually(() -> program.count("doudou_outbox where due_at > 0") == 1);
-        program.broker.subscribe("orders", this::handle, Terms.alone());
+        program.broker.subscribe("orders", this::handle, SubscriptionOptions.defaults());
         eventually(() -> handled.size() == 2);
         assertThat(handled).containsExactly("a1", "a2");
 
@@ -108,14 +109,14 @@ class QueueTroubleTest {
                     attempts.add(delivery.attempt());
                     throw new IllegalStateException("no");
                 };
-        var terms = BILLING.attempts(3).backoff(Duration.ofHours(1), Duration.ofHours(1));
-        program.broker.subscribe("orders", failing, terms);
+        var options = BILLING.attempts(3).backoff(Duration.ofHours(1), Duration.ofHours(1));
+        program.broker.subscribe("orders", failing, options);
         program.publish("a1");
         eventually(() -> program.count("doudou_outbox_delivery where attempts = 1") == 1);
         program.close();
 
         program = new OutboxRig(url);
-        program.broker.subscribe("orders", failing, terms);
+        program.broker.subscribe("orders", failing, options);
         program.skipUntil(
                 Duration.ofHours(1), () -> program.queue("billing").deadLetters().count() == 1);
         assertThat(attempts).containsExactly(1, 2, 3);
@@ -144,13 +145,13 @@ class QueueTroubleTest {
 
     @Test
     void aSubscriptionWithoutAQueueGetsNoRetriesOfAnother() {
-        program.broker.subscribe("orders", this::handle, Terms.alone());
+        program.broker.subscribe("orders", this::handle, SubscriptionOptions.defaults());
         program.broker.subscribe(
                 "orders",
                 _ -> {
                     throw new IllegalStateException("no");
                 },
-                Terms.alone().attempts(3));
+                SubscriptionOptions.defaults().attempts(3));
         program.publish("a1");
         program.skipUntil(STEP, () -> program.queue("").deadLetters().count() == 1);
         assertThat(handled).containsExactly("a1");
@@ -158,14 +159,16 @@ class QueueTroubleTest {
 
     @Test
     void eventsWaitForAQueueWithoutALimitButNotForSubscriptionsWithoutOne() {
-        try (var _ = program.broker.subscribe("orders", this::handle, Terms.alone());
+        try (var _ =
+                        program.broker.subscribe(
+                                "orders", this::handle, SubscriptionOptions.defaults());
                 var _ = program.broker.subscribe("orders", this::handle, BILLING)) {
             program.publish("a1");
             eventually(() -> handled.size() == 2);
         }
         program.publish("a2");
         var billing = program.queue("billing");
-        eventually(() -> program.figure("waiting") == 2);
+        eventually(() -> program.metric("waiting") == 2);
         program.skipUntil(
                 Duration.ofSeconds(30),
                 () -> program.queues("").isEmpty() && billing.status().failure().isPresent());
@@ -254,8 +257,8 @@ class QueueTroubleTest {
         }
 
         @Override
-        public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
-            return broker.subscribe(topic, receiver, terms);
+        public Subscription subscribe(String topic, Receiver receiver, Terms options) {
+            return broker.subscribe(topic, receiver, options);
         }
 
         @Override

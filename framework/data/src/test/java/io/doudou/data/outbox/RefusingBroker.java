@@ -72,8 +72,8 @@ final class RefusingBroker implements Broker {
     }
 
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
-        return broker.subscribe(topic, receiver, terms);
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
+        return broker.subscribe(topic, receiver, options);
     }
 
     @Override

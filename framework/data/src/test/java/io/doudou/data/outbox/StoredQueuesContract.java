@@ -8,7 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
 import io.doudou.fault.Malformed;
@@ -57,9 +57,10 @@ abstract class StoredQueuesContract {
 
     @Test
     void aFailingEventStaysInTheTableAndHoldsUpOnlyItsKeyInItsQueue() {
-        program.broker.subscribe("orders", this::bill, Terms.queue("billing"));
+        program.broker.subscribe("orders", this::bill, SubscriptionOptions.queue("billing"));
         // A database may ignore the case of names.
-        var stocked = Messaging.received(program.broker, "orders", Terms.queue("Billing"));
+        var stocked =
+                Messaging.received(program.broker, "orders", SubscriptionOptions.queue("Billing"));
         program.publish("a down", "a2", "b1", "a3");
         eventually(() -> stocked.size() == 4 && billed.contains("b1"));
         eventually(() -> program.queue("billing").status().failure().isPresent());
@@ -69,8 +70,8 @@ abstract class StoredQueuesContract {
                                 "doudou_outbox_delivery where attempts > 0 and failure like"
                                         + " '%bank%'"))
                 .isOne();
-        assertThat(program.figure("failing")).isOne();
-        assertThat(program.figure("failed_attempts_total")).isPositive();
+        assertThat(program.metric("failing")).isOne();
+        assertThat(program.metric("failed_attempts_total")).isPositive();
         assertThatIllegalStateException()
                 .isThrownBy(() -> program.outbox.checks().getFirst().inspection().look(null))
                 .withMessageContainingAll("the queue billing of orders", "the bank is down");
@@ -83,8 +84,10 @@ abstract class StoredQueuesContract {
 
     @Test
     void deadLettersOutliveTheProgramAndAreReplayedToOneQueue() {
-        program.broker.subscribe("orders", this::bill, Terms.queue("billing"));
-        var copies = Messaging.received(program.broker, "orders.dead", Terms.queue("alarm"));
+        program.broker.subscribe("orders", this::bill, SubscriptionOptions.queue("billing"));
+        var copies =
+                Messaging.received(
+                        program.broker, "orders.dead", SubscriptionOptions.queue("alarm"));
         var bad = IntStream.range(0, 25).mapToObj(i -> "a" + i + " bad").toList();
         program.database.transaction(() -> bad.forEach(program::publish));
         program.publish("a good");
@@ -99,8 +102,9 @@ abstract class StoredQueuesContract {
         assertThat(all.getFirst().header(DeadLetter.REASON).orElseThrow()).contains("no price");
         assertThat(letters.replay(_ -> true).firstFailure().orElseThrow()).contains("no process");
 
-        program.broker.subscribe("orders", this::bill, Terms.queue("billing"));
-        var stocked = Messaging.received(program.broker, "orders", Terms.queue("stock"));
+        program.broker.subscribe("orders", this::bill, SubscriptionOptions.queue("billing"));
+        var stocked =
+                Messaging.received(program.broker, "orders", SubscriptionOptions.queue("stock"));
         isMended = true;
         assertThat(letters.delete(each -> each.text().equals("a0 bad"))).isOne();
         assertThat(letters.replay(_ -> true).handled()).isEqualTo(24);
@@ -111,15 +115,15 @@ abstract class StoredQueuesContract {
 
     @Test
     void aQueueGetsWhatWasPublishedWhileItWasDownUntilItIsForgotten() {
-        program.broker.subscribe("orders", this::bill, Terms.queue("billing"));
-        program.broker.subscribe("orders", _ -> {}, Terms.queue("gone"));
+        program.broker.subscribe("orders", this::bill, SubscriptionOptions.queue("billing"));
+        program.broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("gone"));
         eventually(() -> program.count("doudou_outbox_queue") == 2);
         program.close();
 
         program = new OutboxRig(url);
         program.publish("a1", "a2");
         eventually(() -> program.queue("gone").backlog() == 2);
-        program.broker.subscribe("orders", this::bill, Terms.queue("billing"));
+        program.broker.subscribe("orders", this::bill, SubscriptionOptions.queue("billing"));
         eventually(() -> billed.size() == 2);
         assertThatIllegalStateException().isThrownBy(program.queue("billing")::forget);
 
@@ -134,7 +138,7 @@ abstract class StoredQueuesContract {
     @Test
     void aPublisherDoesNotForgetAQueueThatAnotherProcessServes() {
         try (var worker = new OutboxRig(url)) {
-            worker.broker.subscribe("orders", this::bill, Terms.queue("billing"));
+            worker.broker.subscribe("orders", this::bill, SubscriptionOptions.queue("billing"));
             worker.publish("a bad");
             var billing = program.queue("billing");
             eventually(() -> billing.deadLetters().count() == 1);
@@ -155,8 +159,8 @@ abstract class StoredQueuesContract {
     void severalProgramsDeliverEachEventOnceAndInTheOrderOfItsKey() {
         try (var other = new OutboxRig(url)) {
             var both = List.of(program, other);
-            var terms = Terms.queue("billing").concurrency(3);
-            both.forEach(each -> each.broker.subscribe("orders", this::bill, terms));
+            var options = SubscriptionOptions.queue("billing").concurrency(3);
+            both.forEach(each -> each.broker.subscribe("orders", this::bill, options));
             var sent = IntStream.range(0, 80).mapToObj(i -> i % 4 + ":" + (100 + i)).toList();
             IntStream.range(0, 80).forEach(i -> both.get(i % 3 % 2).publish(sent.get(i)));
             eventually(() -> billed.size() >= 80 && program.queue("billing").backlog() == 0);
@@ -182,7 +186,7 @@ abstract class StoredQueuesContract {
         program.close();
 
         program = new OutboxRig(url);
-        program.broker.subscribe("orders", this::bill, Terms.queue("billing"));
+        program.broker.subscribe("orders", this::bill, SubscriptionOptions.queue("billing"));
         program.publish("a now");
         eventually(() -> billed.contains("a now") && program.queue("billing").backlog() == 0);
         assertThat(program.count("doudou_outbox_scheduled")).isOne();

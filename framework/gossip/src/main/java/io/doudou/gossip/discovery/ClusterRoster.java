@@ -37,6 +37,6 @@ final class ClusterRoster implements Roster {
 
     @Override
     public List<Figure> figures() {
-        return ClusterMetrics.of(cluster.stats());
+        return Figure.listOf(ClusterMetrics.of(cluster.stats()));
     }
 }

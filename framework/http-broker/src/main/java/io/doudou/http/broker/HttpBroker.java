@@ -8,6 +8,7 @@ import io.doudou.broker.DirectDelivery;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.SubscriptionStatus;
 import io.doudou.broker.Terms;
 import io.doudou.call.CallScope;
@@ -87,13 +88,13 @@ public final class HttpBroker implements Broker {
     }
 
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         requireOpen();
         Broker.requireTopic(topic);
         // The id is the credential of a delivery, so it must be impossible to predict.
         var id = "broker-" + UUID.randomUUID();
-        var announcements = announcements(topic, terms, id);
-        var endpoint = open(id, topic, receiver, terms, announcements);
+        var announcements = announcements(topic, options, id);
+        var endpoint = open(id, topic, receiver, options, announcements);
         try {
             announcements.forEach(registry::register);
         } catch (RuntimeException refused) {
@@ -129,25 +130,29 @@ public final class HttpBroker implements Broker {
     }
 
     private synchronized SubscriberEndpoint open(
-            String id, String topic, Receiver receiver, Terms terms, List<Service> announcements) {
-        var queue = new Queue(topic, terms.queue().orElse(""));
+            String id,
+            String topic,
+            Receiver receiver,
+            SubscriptionOptions options,
+            List<Service> announcements) {
+        var queue = new Queue(topic, options.queue().orElse(""));
         var store = deadLetters.computeIfAbsent(queue, _ -> DeadLetterStore.inMemory());
         var endpoint =
                 new SubscriberEndpoint(
-                        dispatchContext, topic, receiver, terms, store, announcements);
+                        dispatchContext, topic, receiver, options, store, announcements);
         endpoints.put(id, endpoint);
         return endpoint;
     }
 
-    private List<Service> announcements(String topic, Terms terms, String id) {
+    private List<Service> announcements(String topic, SubscriptionOptions options, String id) {
         var base = URI.create(address.get());
         var metadata = new HashMap<>(Map.of("broker", "http", "topic", topic));
         metadata.put("secure", Boolean.toString("https".equals(base.getScheme())));
-        if (terms.concurrency() > 1) {
-            metadata.put(Subscriber.CONCURRENCY, Integer.toString(terms.concurrency()));
+        if (options.concurrency() > 1) {
+            metadata.put(Subscriber.CONCURRENCY, Integer.toString(options.concurrency()));
         }
         var node = new Node(id, base.getRawAuthority(), metadata);
-        var version = terms.queue().orElse(Form.BROADCAST);
+        var version = options.queue().orElse(Form.BROADCAST);
         return Form.of(topic).stream()
                 .map(form -> form.service(topic))
                 .map(name -> new Service(name, version, Map.of(), List.of(), List.of(node)))

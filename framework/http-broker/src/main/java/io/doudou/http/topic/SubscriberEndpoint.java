@@ -9,8 +9,8 @@ import io.doudou.broker.DirectDelivery.Progress;
 import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.SubscriptionStatus;
-import io.doudou.broker.Terms;
 import io.doudou.http.topic.Backlogs.Queue;
 import io.doudou.http.topic.Receipt.Plain;
 import io.doudou.registry.Service;
@@ -60,14 +60,14 @@ public final class SubscriberEndpoint {
             Courier.Office office,
             String topic,
             Receiver receiver,
-            Terms terms,
+            SubscriptionOptions options,
             DeadLetterStore store,
             List<Service> announcements) {
-        this.queue = new Queue(topic, terms.queue().orElse(""));
+        this.queue = new Queue(topic, options.queue().orElse(""));
         this.receiver = receiver;
-        this.turns = new Turns(topic, terms);
+        this.turns = new Turns(topic, options);
         this.announcements = announcements;
-        this.dispatcher = new Dispatcher(office, topic, this::receive, terms, store);
+        this.dispatcher = new Dispatcher(office, topic, this::receive, options, store);
     }
 
     public String topic() {

@@ -1,6 +1,6 @@
 package io.doudou.http.topic;
 
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -26,10 +26,10 @@ final class Turns {
 
     private record Turn(Optional<String> key, Runnable work) {}
 
-    Turns(String topic, Terms terms) {
+    Turns(String topic, SubscriptionOptions options) {
         this.topic = topic;
-        this.runningMax = terms.concurrency();
-        this.waitingMax = terms.waitingMax();
+        this.runningMax = options.concurrency();
+        this.waitingMax = options.waitingMax();
     }
 
     /** Adds a delivery; false when too many wait. */

@@ -12,7 +12,7 @@ import io.doudou.broker.DirectDelivery.Progress;
 import io.doudou.broker.DirectDelivery.Retry;
 import io.doudou.broker.DirectDelivery.Verdict;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.client.RawNode;
@@ -38,7 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 @Timeout(60)
 class FailingReceiverTest {
 
-    private static final Terms BILLING = Terms.queue("billing");
+    private static final SubscriptionOptions BILLING = SubscriptionOptions.queue("billing");
     private static final Progress FIRST = new Progress("a", 0, Duration.ZERO, false, false);
 
     private final Registry registry = Registry.inMemory();

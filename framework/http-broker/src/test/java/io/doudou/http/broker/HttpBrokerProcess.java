@@ -68,8 +68,8 @@ final class HttpBrokerProcess implements Broker {
     }
 
     @Override
-    public Subscription subscribe(String topic, Receiver receiver, Terms terms) {
-        return broker.subscribe(topic, receiver, terms);
+    public Subscription subscribe(String topic, Receiver receiver, Terms options) {
+        return broker.subscribe(topic, receiver, options);
     }
 
     @Override

@@ -9,7 +9,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.call.CallScope;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
@@ -74,8 +74,8 @@ class HttpBrokerTest {
     /** Both processes have the same seed, as one whose earlier numbers were observed would. */
     @Test
     void theIdThatADeliveryNeedsDoesNotFollowFromOtherRandomNumbers() {
-        here.subscribe("orders", received::add, Terms.queue("a"));
-        there.subscribe("orders", received::add, Terms.queue("a"));
+        here.subscribe("orders", received::add, SubscriptionOptions.queue("a"));
+        there.subscribe("orders", received::add, SubscriptionOptions.queue("a"));
 
         assertThat(here.broker.localSubscriptions("orders"))
                 .doesNotContainAnyElementsOf(there.broker.localSubscriptions("orders"));
@@ -84,8 +84,8 @@ class HttpBrokerTest {
     @ParameterizedTest
     @EnumSource
     void aSubscriptionIsRegisteredInEachWireFormat(Form form) {
-        here.subscribe("orders", received::add, Terms.alone());
-        here.subscribe("orders", received::add, Terms.queue("billing"));
+        here.subscribe("orders", received::add, SubscriptionOptions.defaults());
+        here.subscribe("orders", received::add, SubscriptionOptions.queue("billing"));
         var versions = registry.lookup(form.service("orders"));
         assertThat(versions).extracting(Service::version).contains("ff.http.broadcast", "billing");
         var node = versions.getFirst().nodes().getFirst();
@@ -101,7 +101,7 @@ class HttpBrokerTest {
     @Test
     void aTopicThatIsTooLongForANameIsKnownInTheOtherForms() throws Exception {
         var topic = "o".repeat(255);
-        here.subscribe(topic, received::add, Terms.alone());
+        here.subscribe(topic, received::add, SubscriptionOptions.defaults());
         here.publish(topic, MESSAGE);
         assertThat(received.take().topic()).isEqualTo(topic);
         assertThat(registry.list()).containsExactly("go.micro.http.broker", "micro.http.broker");
@@ -110,14 +110,17 @@ class HttpBrokerTest {
     @Test
     void nothingIsLeftOfASubscriptionThatCannotBeAnnounced() {
         registry.close();
-        assertThatThrownBy(() -> here.subscribe("orders", received::add, Terms.alone()))
+        assertThatThrownBy(
+                        () ->
+                                here.subscribe(
+                                        "orders", received::add, SubscriptionOptions.defaults()))
                 .isInstanceOf(IllegalStateException.class);
         assertThat(here.broker.localSubscriptions("orders")).isEmpty();
     }
 
     @Test
     void aClosedSubscriptionIsDeregisteredInEachWireFormat() {
-        var subscription = here.subscribe("orders", received::add, Terms.alone());
+        var subscription = here.subscribe("orders", received::add, SubscriptionOptions.defaults());
         subscription.close();
         for (var form : Form.values()) {
             assertThat(registry.lookup(form.service("orders"))).isEmpty();
@@ -127,7 +130,7 @@ class HttpBrokerTest {
     @ParameterizedTest
     @EnumSource
     void aPostInEachFormReachesTheReceiver(Form form) throws Exception {
-        here.subscribe("orders", received::add, Terms.alone());
+        here.subscribe("orders", received::add, SubscriptionOptions.defaults());
         var id = here.broker.localSubscriptions("orders").iterator().next();
         var response = post(form.path() + "?id=" + id, form.body("orders", MESSAGE));
         assertThat(response.statusCode()).isEqualTo(200);
@@ -162,7 +165,7 @@ class HttpBrokerTest {
                 delivery -> {
                     throw new IllegalStateException("no");
                 },
-                Terms.alone().attempts(1));
+                SubscriptionOptions.defaults().attempts(1));
         var id = here.broker.localSubscriptions("orders").iterator().next();
         var response = post("/_sub?id=" + id, Form.FIRST.body("orders", MESSAGE));
         assertThat(response.statusCode()).isEqualTo(500);
@@ -172,18 +175,18 @@ class HttpBrokerTest {
     @Test
     void aMessageGoesToAnotherQueueMemberWhenItsReceiverDies() throws Exception {
         var dying = new CountDownLatch(1);
-        var terms = Terms.queue("billing").drain(Duration.ZERO);
+        var options = SubscriptionOptions.queue("billing").drain(Duration.ZERO);
         there.subscribe(
                 "orders",
                 delivery -> {
                     dying.countDown();
                     new CountDownLatch(1).await();
                 },
-                terms);
+                options);
         awaitKnown(here, there);
         var publishing = Thread.ofVirtual().start(() -> here.publish("orders", MESSAGE));
         dying.await();
-        here.subscribe("orders", received::add, terms);
+        here.subscribe("orders", received::add, options);
         awaitKnown(here, here);
         there.kill();
         assertThat(received.take().message().text()).isEqualTo("7");
@@ -194,7 +197,7 @@ class HttpBrokerTest {
     void aDeadSubscriberBlocksNoPublisher() throws Exception {
         try (var refusing = new RefusingPort()) {
             announce("gone", "ff.http.broadcast", refusing.address());
-            here.subscribe("orders", received::add, Terms.alone());
+            here.subscribe("orders", received::add, SubscriptionOptions.defaults());
             awaitKnown(here, here);
             here.publish("orders", MESSAGE);
             assertThat(received.take().message().text()).isEqualTo("7");
@@ -220,14 +223,15 @@ class HttpBrokerTest {
 
     @Test
     void messagesForAQueueWithoutMembersWaitForTheNextOne() throws Exception {
-        var billing = there.subscribe("orders", received::add, Terms.queue("billing"));
+        var billing =
+                there.subscribe("orders", received::add, SubscriptionOptions.queue("billing"));
         awaitKnown(here, there);
         here.publish("orders", MESSAGE);
         billing.close();
         eventually(() -> here.broker.registeredSubscriptions("orders").isEmpty());
         here.publish("orders", Message.of("8"));
         here.publish("orders", Message.of("9"));
-        there.subscribe("orders", received::add, Terms.queue("billing"));
+        there.subscribe("orders", received::add, SubscriptionOptions.queue("billing"));
         for (var text : List.of("7", "8", "9")) {
             assertThat(received.take().message().text()).isEqualTo(text);
         }
@@ -242,7 +246,7 @@ class HttpBrokerTest {
             requested.await();
             announce("suspended", "billing", suspended.address(), "dead");
             publishing.join();
-            there.subscribe("orders", received::add, Terms.queue("billing"));
+            there.subscribe("orders", received::add, SubscriptionOptions.queue("billing"));
             assertThat(received.take().message().text()).isEqualTo("7");
         }
     }
@@ -305,7 +309,7 @@ class HttpBrokerTest {
         try (var node = RawNode.silent(requested);
                 var publisher = new HttpBrokerProcess(registry, ticker)) {
             announce("hanging", "ff.http.broadcast", node.address());
-            here.subscribe("orders", received::add, Terms.alone());
+            here.subscribe("orders", received::add, SubscriptionOptions.defaults());
             var scope = CallScope.NONE.within(limit, ticker);
             var publishing = new FutureTask<>(() -> scope.call(() -> published(publisher)));
             Thread.ofVirtual().start(publishing);

@@ -3,7 +3,7 @@ package io.doudou.http.dispatch;
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
 import io.doudou.fault.Fault;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.http.Access;
 import io.doudou.http.Authenticator;
 import io.doudou.http.Filter;
@@ -166,11 +166,11 @@ public final class Admission {
     }
 
     /** The metrics of rejected requests. */
-    public List<Figure> figures() {
+    public List<Metric> metrics() {
         if (!isEnabled()) {
             return List.of();
         }
-        var refused = Figure.counter(REFUSED, HELP, 0);
+        var refused = Metric.counter(REFUSED, HELP, 0);
         return List.of(
                 refused.labelled("status", "401", (double) unauthenticated.sum()),
                 refused.labelled("status", "403", (double) denied.sum()),

@@ -1,6 +1,6 @@
 package io.doudou.http.overload;
 
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
 import io.doudou.http.Route;
@@ -114,37 +114,38 @@ public final class LoadShedding {
     }
 
     /** The metrics of the routes that have a limit, or have refused or lost a request. */
-    public List<Figure> figures() {
-        var figures = new ArrayList<Figure>();
+    public List<Metric> metrics() {
+        var metrics = new ArrayList<Metric>();
         for (var gate : byLabel.values()) {
             var limit = gate.limit();
             if (limit.isPresent() || gate.refusedCount() > 0 || gate.abandonedCount() > 0) {
-                figures.add(shed(gate));
-                figures.add(abandoned(gate));
-                figures.add(limit(gate, limit.orElse(0)));
+                metrics.add(shed(gate));
+                metrics.add(abandoned(gate));
+                metrics.add(limit(gate, limit.orElse(0)));
             }
         }
-        return figures;
+        return metrics;
     }
 
-    private static Figure shed(Gate gate) {
-        return new Figure(
-                "doudou_http_shed_total",
-                "Requests that were refused because of overload or a fixed limit.",
-                Figure.Kind.COUNTER,
-                Map.of("route", gate.route(), "reason", gate.reason()),
-                (double) gate.refusedCount());
+    private static Metric shed(Gate gate) {
+        return Metric.counter(
+                        "doudou_http_shed_total",
+                        "Requests that were refused because of overload or a fixed limit.",
+                        0)
+                .labelled(
+                        Map.of("route", gate.route(), "reason", gate.reason()),
+                        (double) gate.refusedCount());
     }
 
-    private static Figure abandoned(Gate gate) {
+    private static Metric abandoned(Gate gate) {
         var help = "Requests whose caller left, or whose deadline passed, before the response.";
-        return Figure.counter("doudou_http_abandoned_total", help, 0)
+        return Metric.counter("doudou_http_abandoned_total", help, 0)
                 .labelled("route", gate.route(), (double) gate.abandonedCount());
     }
 
-    private static Figure limit(Gate gate, int limit) {
+    private static Metric limit(Gate gate, int limit) {
         var help = "How many requests may run at a time; 0 while there is no limit.";
-        return Figure.gauge("doudou_http_concurrency_limit", help, 0)
+        return Metric.gauge("doudou_http_concurrency_limit", help, 0)
                 .labelled("route", gate.route(), limit);
     }
 }

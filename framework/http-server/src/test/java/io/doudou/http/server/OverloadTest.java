@@ -7,7 +7,7 @@ import static io.doudou.testkit.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
 import io.doudou.http.Opened;
@@ -70,9 +70,9 @@ class OverloadTest {
     }
 
     private static double metric(RunningServer server, String name) {
-        return server.shedding.figures().stream()
+        return server.shedding.metrics().stream()
                 .filter(each -> each.name().equals(name))
-                .mapToDouble(Figure::value)
+                .mapToDouble(Metric::value)
                 .sum();
     }
 

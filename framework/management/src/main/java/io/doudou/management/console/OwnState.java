@@ -1,7 +1,7 @@
 package io.doudou.management.console;
 
 import io.doudou.codec.tree.Json;
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 import io.doudou.http.Surface;
 import io.doudou.management.recording.Edge;
 import io.doudou.management.recording.JobState;
@@ -24,7 +24,7 @@ final class OwnState {
     private final Recording recording;
     private final Refreshed<Json> health;
     private final Refreshed<Json> queues;
-    private final Refreshed<List<Figure>> metrics;
+    private final Refreshed<List<Metric>> metrics;
 
     /** How long checks and brokers may delay an answer. */
     private final Duration waitMax;
@@ -39,7 +39,7 @@ final class OwnState {
         this.recording = recording;
         this.health = new Refreshed<>(pages::health, ticker);
         this.queues = new Refreshed<>(pages::queues, ticker);
-        this.metrics = new Refreshed<>(application::figures, ticker);
+        this.metrics = new Refreshed<>(() -> List.copyOf(application.figures()), ticker);
         this.waitMax = settings.peerTimeout().dividedBy(5);
     }
 

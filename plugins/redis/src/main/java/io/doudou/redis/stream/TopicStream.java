@@ -2,7 +2,7 @@ package io.doudou.redis.stream;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Unreachable;
 import io.doudou.redis.wire.Command;
 import io.doudou.redis.wire.Connection;
@@ -93,26 +93,26 @@ public final class TopicStream {
      *
      * @throws IllegalArgumentException when an exact name is reserved
      */
-    public static Member member(Terms terms, String name) {
-        var queue = terms.queue();
-        if (terms.isExactName() && queue.orElseThrow().startsWith(SINGLE)) {
+    public static Member member(SubscriptionOptions options, String name) {
+        var queue = options.queue();
+        if (options.isExactName() && queue.orElseThrow().startsWith(SINGLE)) {
             throw new IllegalArgumentException(
                     "the queue \"%s\" needs another name: groups that begin with %s are temporary"
                             .formatted(queue.orElseThrow(), SINGLE));
         }
-        var prefix = terms.isExactName() ? "" : QUEUE;
+        var prefix = options.isExactName() ? "" : QUEUE;
         return new Member(queue.map(prefix::concat).orElse(SINGLE + name), name);
     }
 
     /**
      * The key of the stream with the dead letters of a member's queue.
      *
-     * @throws IllegalArgumentException when the terms name the stream of a topic
+     * @throws IllegalArgumentException when the options name the stream of a topic
      */
-    public String deadLettersKey(Member member, Terms terms) {
+    public String deadLettersKey(Member member, SubscriptionOptions options) {
         var group = member.group().startsWith(SINGLE) ? SINGLE : member.group();
         var escaped = topic.replace("%", "%25").replace(":", "%3A");
-        var key = terms.deadLetterName().orElse("doudou:dead:" + escaped + ":" + group);
+        var key = options.deadLetterName().orElse("doudou:dead:" + escaped + ":" + group);
         if (key.equals(stream()) || key.startsWith(STREAM)) {
             throw new IllegalArgumentException(
                     "dead letters cannot be kept in %s, which is a topic: choose another key"

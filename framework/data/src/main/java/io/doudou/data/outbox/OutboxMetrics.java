@@ -1,6 +1,6 @@
 package io.doudou.data.outbox;
 
-import io.doudou.figure.Figure;
+import io.doudou.figure.Metric;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -10,39 +10,39 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The metrics of an outbox. Where it keeps queues, an event counts once for each of them. */
-record OutboxFigures(Dispatcher dispatcher, Collection<OutboxQueue> queues) {
+record OutboxMetrics(Dispatcher dispatcher, Collection<OutboxQueue> queues) {
 
-    List<Figure> at(Instant now) {
+    List<Metric> at(Instant now) {
         var backlog = dispatcher.backlog();
         return List.of(
-                Figure.gauge(
+                Metric.gauge(
                         "doudou_outbox_waiting",
                         "Events that are stored and not delivered yet.",
                         sum(backlog.waiting(), queue -> queue.counts().waiting())),
-                Figure.gauge(
+                Metric.gauge(
                         "doudou_outbox_oldest_seconds",
                         "The age of the oldest undelivered event.",
                         age(backlog, now)),
-                Figure.gauge(
+                Metric.gauge(
                         "doudou_outbox_failing",
                         "Events whose last delivery failed.",
                         sum(backlog.failing(), queue -> queue.counts().failing())),
-                Figure.gauge(
+                Metric.gauge(
                         "doudou_outbox_dead_letters",
                         "Dead letters in the database.",
                         sum(0, queue -> queue.counts().dead())),
-                Figure.counter(
+                Metric.counter(
                         "doudou_outbox_delivered_total",
                         "Events that this process has delivered.",
                         sum(dispatcher.delivered(), queue -> queue.worker().endings().handled())),
-                Figure.counter(
+                Metric.counter(
                         "doudou_outbox_failed_attempts_total",
                         "Attempts of this process to deliver an event that have failed.",
                         sum(dispatcher.failed(), queue -> queue.worker().endings().failures())));
     }
 
-    private double sum(long own, ToLongFunction<OutboxQueue> figure) {
-        return (double) (own + queues.stream().mapToLong(figure).sum());
+    private double sum(long own, ToLongFunction<OutboxQueue> metric) {
+        return (double) (own + queues.stream().mapToLong(metric).sum());
     }
 
     private double age(Backlog backlog, Instant now) {
