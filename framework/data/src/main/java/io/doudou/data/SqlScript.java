@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.data.sql.SqlScanner;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -10,9 +12,6 @@ import java.util.regex.Pattern;
  * parentheses, or the body of a trigger or routine.
  */
 final class SqlScript {
-
-    private static final Pattern DOLLAR_QUOTE =
-            Pattern.compile("\\$(?:[\\p{L}_][\\p{L}\\d_]*+)?\\$");
 
     private static final Pattern SQLITE_TRIGGER =
             Pattern.compile("(explain (query plan )?)?create (temp(orary)? )?trigger .*");
@@ -28,10 +27,12 @@ final class SqlScript {
 
     private final String sql;
     private final Dialect dialect;
+    private final SqlScanner scanner;
 
     private SqlScript(String sql, Dialect dialect) {
         this.sql = sql;
         this.dialect = dialect;
+        this.scanner = new SqlScanner(sql, dialect.product());
     }
 
     /** The statements that are not empty. A text without a semicolon is returned as it is. */
@@ -70,7 +71,7 @@ final class SqlScript {
                 dialect == Dialect.SQLITE && SQLITE_TRIGGER.matcher(leadingTokens(start)).matches();
         int depth = 0;
         var previous = "";
-        for (int at = start; at < sql.length(); at = skipBlanks(endOfToken(at))) {
+        for (int at = start; at < sql.length(); at = next(at)) {
             var token = token(at);
             switch (token) {
                 case "(" -> depth++;
@@ -97,7 +98,7 @@ final class SqlScript {
             if (sql.charAt(at) == '(') {
                 break;
             }
-            at = skipBlanks(endOfToken(at));
+            at = next(at);
         }
         return tokens.toString();
     }
@@ -105,94 +106,20 @@ final class SqlScript {
     /** A word in lower case, or else the token's first character. */
     private String token(int at) {
         return Character.isLetter(sql.charAt(at))
-                ? sql.substring(at, endOfWord(at)).toLowerCase(Locale.ROOT)
+                ? sql.substring(at, scanner.endOfWord(at)).toLowerCase(Locale.ROOT)
                 : sql.substring(at, at + 1);
     }
 
-    private int endOfToken(int at) {
-        char first = sql.charAt(at);
-        return switch (first) {
-            case '\'', '"' -> endOfQuote(at, dialect.isMySql());
-            case '`' -> dialect == Dialect.POSTGRES ? at + 1 : endOfQuote(at, false);
-            case '[' -> dialect == Dialect.SQLITE ? after("]", at) : at + 1;
-            case '$' -> endOfDollarQuote(at);
-            default -> {
-                if (dialect == Dialect.POSTGRES && sql.regionMatches(true, at, "e'", 0, 2)) {
-                    yield endOfQuote(at + 1, true);
-                }
-                yield Math.max(at + 1, endOfWord(at));
-            }
-        };
+    /** The start of the token after this one. */
+    private int next(int at) {
+        return skipBlanks(scanner.token(at).end());
     }
 
-    private int endOfWord(int start) {
-        int at = start;
-        while (at < sql.length() && Character.isJavaIdentifierPart(sql.charAt(at))) {
-            at++;
-        }
-        return at;
-    }
-
-    private int endOfQuote(int start, boolean hasEscapes) {
-        char quote = sql.charAt(start);
-        for (int at = start + 1; at < sql.length(); at++) {
-            char each = sql.charAt(at);
-            boolean isDoubled = at + 1 < sql.length() && sql.charAt(at + 1) == each;
-            if ((each == '\\' && hasEscapes) || (each == quote && isDoubled)) {
-                at++;
-            } else if (each == quote) {
-                return at + 1;
-            }
-        }
-        return sql.length();
-    }
-
-    private int endOfDollarQuote(int at) {
-        var quote = DOLLAR_QUOTE.matcher(sql).region(at, sql.length());
-        return isH2OrPostgres() && quote.lookingAt() ? after(quote.group(), quote.end()) : at + 1;
-    }
-
-    /** Skips white space and comments. */
     private int skipBlanks(int start) {
         int at = start;
-        while (at < sql.length()) {
-            if (Character.isWhitespace(sql.charAt(at))) {
-                at++;
-            } else if (isLineComment(at)) {
-                at = after("\n", at);
-            } else if (sql.startsWith("/*", at)) {
-                at = isH2OrPostgres() ? endOfNestedComment(at) : after("*/", at + 2);
-            } else {
-                break;
-            }
+        while (at < sql.length() && scanner.token(at).isBlank()) {
+            at = scanner.token(at).end();
         }
         return at;
-    }
-
-    private boolean isLineComment(int at) {
-        if (dialect.isMySql()) {
-            boolean isSpaced = at + 2 >= sql.length() || sql.charAt(at + 2) <= ' ';
-            return sql.charAt(at) == '#' || (sql.startsWith("--", at) && isSpaced);
-        }
-        return sql.startsWith("--", at) || (dialect == Dialect.H2 && sql.startsWith("//", at));
-    }
-
-    private int endOfNestedComment(int start) {
-        int at = start + 2;
-        for (int depth = 1; depth > 0 && at < sql.length(); ) {
-            int change = sql.startsWith("/*", at) ? 1 : sql.startsWith("*/", at) ? -1 : 0;
-            depth += change;
-            at += change == 0 ? 1 : 2;
-        }
-        return at;
-    }
-
-    private int after(String end, int from) {
-        int at = sql.indexOf(end, from);
-        return at < 0 ? sql.length() : at + end.length();
-    }
-
-    private boolean isH2OrPostgres() {
-        return dialect == Dialect.H2 || dialect == Dialect.POSTGRES;
     }
 }

@@ -26,6 +26,17 @@ class SqlMaskTest {
     }
 
     @Test
+    void commentsAndNamesEndWhereTheirDatabaseEndsThem() {
+        assertThat(SqlMask.of("select /* /* */ it's */ 'secret'", Dialect.POSTGRES))
+                .doesNotContain("secret");
+        assertThat(SqlMask.of("select // it's\n 'secret'", Dialect.H2)).doesNotContain("secret");
+        assertThat(SqlMask.of("select --\tit's\n 'secret'", Dialect.MYSQL))
+                .doesNotContain("secret");
+        assertThat(SqlMask.of("select [it's], 'secret'", Dialect.SQLITE))
+                .isEqualTo("select [it's], ?");
+    }
+
+    @Test
     void ddlKeepsItsSizesButNoText() {
         assertThat(SqlMask.of("create table a (b varchar(20) default 'secret')", Dialect.H2))
                 .isEqualTo("create table a (b varchar(20) default ?)");

@@ -1,6 +1,8 @@
 package io.doudou.data.schema;
 
 import io.doudou.data.Dialect;
+import io.doudou.data.sql.SqlScanner;
+import io.doudou.data.sql.SqlScanner.Kind;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -14,10 +16,12 @@ final class SqlText {
     private static final String QUOTES = "'\"`";
 
     private final String sql;
+    private final SqlScanner scanner;
     private final boolean isMySql;
 
     private SqlText(String sql, Dialect dialect) {
         this.sql = sql;
+        this.scanner = new SqlScanner(sql, dialect.product());
         this.isMySql = ColumnSql.isMySql(dialect);
     }
 
@@ -38,7 +42,7 @@ final class SqlText {
         var tokens = new ArrayList<Token>();
         for (int at = 0, end; at < sql.length(); at = end) {
             end = text.endOfPart(at);
-            if (!Character.isWhitespace(sql.charAt(at)) && !text.isComment(at)) {
+            if (!text.isSkipped(at)) {
                 tokens.add(new Token(sql.substring(at, end), at));
             }
         }
@@ -109,65 +113,32 @@ final class SqlText {
         return brackets.substring(1, brackets.length() - 1).strip();
     }
 
-    private boolean isComment(int at) {
-        return sql.startsWith("--", at) || (sql.startsWith("/*", at) && !isMySql);
+    private boolean isSkipped(int at) {
+        return scanner.token(at).isBlank() && !(isMySql && sql.startsWith("/*", at));
     }
 
     private int endOfPart(int start) {
+        var token = scanner.token(start);
         char first = sql.charAt(start);
-        if (first == '(') {
-            return endOfBrackets(start);
+        if (token.kind() == Kind.SIGN && (first == '(' || first == '[')) {
+            return endOfBrackets(start, first == '(' ? ')' : ']');
         }
-        if (QUOTES.indexOf(first) >= 0) {
-            return endOfQuotes(start, first);
-        }
-        if (first == '[') {
-            return after("]", start + 1);
-        }
-        if (sql.startsWith("--", start)) {
-            return after("\n", start + 2);
-        }
-        if (sql.startsWith("/*", start)) {
-            return after("*/", start + 2);
-        }
-        int end = start + 1;
-        while (isWord(first) && end < sql.length() && isWord(sql.charAt(end))) {
-            end++;
-        }
-        return end;
+        return token.kind() == Kind.WORD || first == '.' ? endOfDottedWord(start) : token.end();
     }
 
-    private int after(String end, int from) {
-        int at = sql.indexOf(end, from);
-        return at < 0 ? sql.length() : at + end.length();
-    }
-
-    private int endOfBrackets(int start) {
+    private int endOfBrackets(int start, char closing) {
         int at = start + 1;
-        while (at < sql.length() && sql.charAt(at) != ')') {
+        while (at < sql.length() && sql.charAt(at) != closing) {
             at = endOfPart(at);
         }
         return Math.min(at + 1, sql.length());
     }
 
-    private int endOfQuotes(int start, char quote) {
-        int at = start + 1;
-        while (at < sql.length()) {
-            char character = sql.charAt(at);
-            if (character == '\\' && quote == '\'' && isMySql) {
-                at += 2;
-            } else if (character != quote) {
-                at++;
-            } else if (at + 1 < sql.length() && sql.charAt(at + 1) == quote) {
-                at += 2;
-            } else {
-                return at + 1;
-            }
+    private int endOfDottedWord(int start) {
+        int at = scanner.endOfWord(start);
+        while (sql.startsWith(".", at)) {
+            at = scanner.endOfWord(at + 1);
         }
-        return sql.length();
-    }
-
-    private static boolean isWord(char character) {
-        return Character.isLetterOrDigit(character) || "_.$".indexOf(character) >= 0;
+        return at;
     }
 }

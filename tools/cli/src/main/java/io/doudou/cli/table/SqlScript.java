@@ -1,6 +1,8 @@
 package io.doudou.cli.table;
 
 import io.doudou.data.Dialect;
+import io.doudou.data.sql.SqlScanner;
+import io.doudou.data.sql.SqlScanner.Kind;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +17,6 @@ import java.util.regex.Pattern;
  */
 final class SqlScript {
 
-    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_]+");
-    private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$(\\p{L}\\w*|_\\w*)?\\$");
     private static final Pattern DELIMITER = Pattern.compile("(?i)delimiter[ \\t]+(\\S+)");
     private static final Pattern EXECUTED_COMMENT = Pattern.compile("/\\*M?!\\d*");
     private static final Set<String> ROUTINES = Set.of("event", "function", "procedure", "trigger");
@@ -24,7 +24,7 @@ final class SqlScript {
     private static final Set<String> UNCOUNTED_BLOCKS = Set.of("if", "loop", "repeat", "while");
 
     private final String text;
-    private final Dialect dialect;
+    private final SqlScanner scanner;
     private final boolean isMySql;
     private final List<Statement> statements = new ArrayList<>();
     private final List<String> words = new ArrayList<>();
@@ -35,7 +35,7 @@ final class SqlScript {
 
     private SqlScript(String text, Dialect dialect) {
         this.text = text;
-        this.dialect = dialect;
+        this.scanner = new SqlScanner(text, dialect.product());
         this.isMySql = dialect == Dialect.MARIADB || dialect == Dialect.MYSQL;
     }
 
@@ -71,7 +71,7 @@ final class SqlScript {
         if (!words.isEmpty() && !hasData) {
             statements.add(new Statement(text.substring(start, at).strip(), List.copyOf(words)));
         }
-        at = hasData ? after("\n\\.", at) : at + delimiter.length();
+        at = hasData ? scanner.after("\n\\.", at) : at + delimiter.length();
         words.clear();
         parentheses = 0;
     }
@@ -109,69 +109,42 @@ final class SqlScript {
     }
 
     private boolean skipComment() {
-        if (text.startsWith("--", at) || (isMySql && text.startsWith("#", at))) {
-            at = after("\n", at);
-            return true;
-        }
-        if (text.startsWith("/*", at) && !(isMySql && matcher(EXECUTED_COMMENT).lookingAt())) {
-            at = after("*/", at + 2);
-            return true;
-        }
-        return false;
+        var token = scanner.token(at);
+        boolean isSkipped = token.isBlank() && !(isMySql && matcher(EXECUTED_COMMENT).lookingAt());
+        at = isSkipped ? token.end() : at;
+        return isSkipped;
     }
 
-    /** MySQL's {@code delimiter}, and the lines for {@code psql} in a dump. */
+    /** MySQL's {@code delimiter} and {@code --remark}, and the lines for {@code psql} in a dump. */
     private boolean skipClientCommand() {
         var command = matcher(DELIMITER);
         if (isMySql && command.lookingAt()) {
             delimiter = command.group(1);
-        } else if (text.charAt(at) != '\\') {
+        } else if (text.charAt(at) != '\\' && !text.startsWith("--", at)) {
             return false;
         }
-        at = after("\n", at);
+        at = scanner.after("\n", at);
         return true;
     }
 
+    /** Reads a token: a quoted name without its quotes, and a string as one quote. */
     private String token() {
-        char first = text.charAt(at);
-        if (first == '\'' || first == '"' || first == '`') {
-            return quoted(first);
-        }
-        var dollars = matcher(DOLLAR_QUOTE);
-        if ((dialect == Dialect.POSTGRES || dialect == Dialect.H2) && dollars.lookingAt()) {
-            at = after(dollars.group(), dollars.end());
-            return "'";
-        }
-        var word = matcher(isMySql && first == '/' ? EXECUTED_COMMENT : WORD);
-        var token = word.lookingAt() ? word.group() : String.valueOf(first);
+        int from = at;
+        char first = text.charAt(from);
+        var token = scanner.code(from);
+        var executed = matcher(EXECUTED_COMMENT);
+        at = isMySql && executed.lookingAt() ? executed.end() : token.end();
         parentheses += first == '(' ? 1 : first == ')' ? -1 : 0;
-        at += token.length();
-        return token;
-    }
-
-    /** Returns a quoted name without its quotes, and a string as one quote. */
-    private String quoted(char quote) {
-        boolean hasEscapes =
-                isMySql
-                        ? quote != '`'
-                        : quote == '\''
-                                && text.regionMatches(true, at - 1, "e", 0, 1)
-                                && words.getLast().equals("e");
-        int from = ++at;
-        while (at < text.length() && text.charAt(at) != quote) {
-            at += hasEscapes && text.charAt(at) == '\\' ? 2 : 1;
+        if (token.kind() == Kind.QUOTED_NAME || first == '"') {
+            return text.substring(from + 1, Math.max(from + 1, at - 1));
         }
-        var inner = text.substring(from, Math.min(at, text.length()));
-        at = Math.min(at + 1, text.length());
-        return quote == '\'' ? "'" : inner;
+        // As in "end$$", where the delimiter could be part of the word.
+        int cut = token.kind() == Kind.WORD ? text.indexOf(delimiter, from + 1, at) : -1;
+        at = cut < 0 ? at : cut;
+        return token.kind() == Kind.STRING ? "'" : text.substring(from, at);
     }
 
     private Matcher matcher(Pattern pattern) {
         return pattern.matcher(text).region(at, text.length());
-    }
-
-    private int after(String end, int from) {
-        int found = text.indexOf(end, from);
-        return found < 0 ? text.length() : found + end.length();
     }
 }
