@@ -8,6 +8,9 @@ import java.util.Set;
  * and digits only, so {@code X-API-Key}, {@code api_key} and {@code apiKey} all end in {@code
  * apikey}. Other tokens and keys, such as {@code page-token} and {@code idempotency-key}, are no
  * credentials.
+ *
+ * <p>This is the one list of secret names. Checks of settings, columns and URLs add only words that
+ * are suspect in their place, but harmless in metadata.
  */
 final class CredentialNames {
 
@@ -33,13 +36,18 @@ final class CredentialNames {
                     "jwt",
                     "jwtassertion",
                     "jwttoken",
+                    "passphrase",
+                    "passwd",
                     "password",
+                    "privatekey",
                     "privatetoken",
+                    "pwd",
                     "refreshtoken",
                     "secret",
                     "secretkey",
                     "securitytoken",
                     "sessiontoken",
+                    "signingkey",
                     "subscriptionkey",
                     "usertoken",
                     "vaulttoken",

@@ -1,5 +1,7 @@
 package io.doudou.cli;
 
+import io.doudou.call.CallScope;
+
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
@@ -17,11 +19,11 @@ record DocumentOrigin(String name, String formerName) {
 
     private static final String HEADER_PREFIX = "// Written by \"doudou svc http client\" from ";
 
-    /** Query parameters with credentials, including those of cloud providers' signed URLs. */
+    /** Further parameters with credentials, such as those of cloud providers' signed URLs. */
     private static final Pattern CREDENTIAL =
             Pattern.compile(
                     "(?i)([^=]*(key|token|secret|passw|auth|credential|signature|session|expires)[^=]*"
-                        + "|x-(amz|goog)-[^=]*|code|jwt|policy|pwd|sig|se|st)(=.*)?");
+                        + "|x-(amz|goog)-[^=]*|code|policy|sig|se|st)(=.*)?");
 
     DocumentOrigin {
         name = printable(name);
@@ -55,6 +57,7 @@ record DocumentOrigin(String name, String formerName) {
         var rest =
                 Arrays.stream(whole.split("&", -1))
                         .filter(CREDENTIAL.asMatchPredicate().negate())
+                        .filter(pair -> !CallScope.isCredential(pair.split("=", 2)[0]))
                         .collect(Collectors.joining("&"));
         return new DocumentOrigin(
                 plain + "?" + (rest.isEmpty() ? "" : hash(rest)), plain + "?" + hash(whole));

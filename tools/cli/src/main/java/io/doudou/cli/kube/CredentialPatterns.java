@@ -10,7 +10,7 @@ final class CredentialPatterns {
 
     private static final Pattern SETTING =
             Pattern.compile(
-                    "(?i).*(PASS|PASSWD|PWD|PASSWORD|PASSWORDS|KEY|KEYS|TOKEN|SECRET|CREDENTIALS)"
+                    "(?i).*(PASS|PASSWORDS|KEY|KEYS|TOKEN)"
                         + "|GDD_DB_(.*_)?URL|(?!GDD_).*_LOGIN|OTEL_.*_HEADERS|.*_(DSN|JDBC_URL)");
 
     private static final List<Pattern> VALUES =
@@ -31,9 +31,7 @@ final class CredentialPatterns {
 
     /** Names in signed URLs and connection strings, beside those that calls use. */
     private static final Pattern PARAMETER_NAME =
-            Pattern.compile(
-                    "(?i)(.*[_.-])?(sig|pass)"
-                            + "|.*(signature|assertion|pwd|passwd|token|(account|private)_?key)");
+            Pattern.compile("(?i)(.*[_.-])?(sig|pass)|.*(signature|assertion|token|account_?key)");
 
     private static final Pattern SEPARATOR = Pattern.compile("[\\s,;&\"']+|=(?=[\\w+/-])");
 
@@ -46,7 +44,8 @@ final class CredentialPatterns {
 
     static boolean match(String name, String value) {
         // Routes such as POST /password=5/m only look like parameters.
-        return SETTING.matcher(name).matches()
+        return CallScope.isCredential(name)
+                || SETTING.matcher(name).matches()
                 || (!name.equals("GDD_RATE_ROUTES") && hasCredential(value));
     }
 

@@ -1,5 +1,6 @@
 package io.doudou.cli.table;
 
+import io.doudou.call.CallScope;
 import io.doudou.generator.model.ScalarKind;
 import io.doudou.generator.model.Table;
 import io.doudou.generator.model.Table.Trait;
@@ -25,7 +26,7 @@ import javax.lang.model.type.DeclaredType;
  */
 record CrudComponent(Table.Part part, VariableElement field) {
 
-    /** Matches a name in snake case that suggests a secret. */
+    /** Matches a name in snake case that suggests a secret, beside the usual credentials. */
     private static final Pattern SECRET =
             Pattern.compile(
                     ".*(password|passwd|passphrase|secret|apikey).*"
@@ -91,7 +92,11 @@ record CrudComponent(Table.Part part, VariableElement field) {
                         || type.is(ScalarKind.UUID);
         return canHoldOne
                 && Stream.of(column.name(), Cases.toSnake(column.component()))
-                        .anyMatch(name -> SECRET.matcher(name.toLowerCase(Locale.ROOT)).matches());
+                        .anyMatch(
+                                name ->
+                                        CallScope.isCredential(name)
+                                                || SECRET.matcher(name.toLowerCase(Locale.ROOT))
+                                                        .matches());
     }
 
     boolean hasDefault() {

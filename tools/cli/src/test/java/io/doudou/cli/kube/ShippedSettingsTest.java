@@ -26,6 +26,7 @@ class ShippedSettingsTest {
     static final Option<String> PIN = Option.text("SHOP_PIN", "").secret();
 
     static final Option<String> PWD = Option.text("SHOP_PWD", "");
+    static final Option<String> JWT = Option.text("SHOP_JWT", "");
 
     private static final Map<String, String> PROD = Map.of("GDD_ENV", "prod");
 
@@ -45,6 +46,7 @@ class ShippedSettingsTest {
                 "GDD_LOGIN_KEY_SET=https://login.example/keys?api_key=made-up",
                 "GDD_NODE_METADATA=zone=a,Authorization=Bearer made-up",
                 "SHOP_PWD=made-up",
+                "SHOP_JWT=made-up",
                 "SHOP_GREETING=\"-----BEGIN EC PRIVATE KEY-----\\nmade-up\\n\"",
                 "SHOP_GREETING=MIIEvQIBADANBgkqhkiG9w0BAQEFAASC+/made-upAgEAAoIBAQ==",
                 "SHOP_GREETING=https://shop.example/?apikey=made-up",
