@@ -13,7 +13,7 @@
 
   <artifactId>doudou-core</artifactId>
   <name>Doudou core</name>
-  <description>The contracts, one in-memory reference of each, the JSON reader and writer, options and faults.</description>
+  <description>The contracts with their in-memory implementations, and what their plugins share; annotations, codecs, options and faults.</description>
 
   <dependencies>
     <dependency>

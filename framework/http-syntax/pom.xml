@@ -13,7 +13,7 @@
 
   <artifactId>doudou-http-syntax</artifactId>
   <name>Doudou HTTP syntax</name>
-  <description>The byte formats of HTTP messages, without sockets.</description>
+  <description>What HTTP client and server share without sockets: formats, memory budget, traced bodies.</description>
 
   <dependencies>
     <dependency>

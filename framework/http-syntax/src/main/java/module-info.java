@@ -1,4 +1,4 @@
-/** The byte formats of HTTP messages, without sockets. */
+/** What HTTP client and server share without sockets: formats, memory budget, traced bodies. */
 @SuppressWarnings("module") // The modules it exports to are compiled after it.
 module io.doudou.http.syntax {
     exports io.doudou.http.form to
@@ -12,6 +12,9 @@ module io.doudou.http.syntax {
             io.doudou.mcp;
     exports io.doudou.http.memory to
             io.doudou.gateway,
+            io.doudou.http.client,
+            io.doudou.http.server;
+    exports io.doudou.http.span to
             io.doudou.http.client,
             io.doudou.http.server;
     exports io.doudou.http.text to

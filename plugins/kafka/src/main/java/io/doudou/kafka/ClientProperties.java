@@ -51,7 +51,7 @@ final class ClientProperties {
                             "auto.offset.reset",
                             Set.of("earliest"),
                             "waiting messages could be skipped; SubscriptionOptions says where a"
-                                + " queue begins"),
+                                    + " queue begins"),
                     new Rule("key.serializer", Set.of(), BYTES),
                     new Rule("value.serializer", Set.of(), BYTES),
                     new Rule("key.deserializer", Set.of(), BYTES),

@@ -1,14 +1,14 @@
 package io.doudou.cli;
 
 import io.doudou.cli.code.SourceMerge;
-import io.doudou.cli.project.ExampleLogins;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.GeneratedFiles;
-import io.doudou.cli.project.NewProject;
-import io.doudou.cli.project.OpenApiProject;
-import io.doudou.cli.project.Skeleton;
 import io.doudou.cli.project.SourceText;
+import io.doudou.cli.scaffold.ExampleLogins;
+import io.doudou.cli.scaffold.NewProject;
+import io.doudou.cli.scaffold.OpenApiProject;
+import io.doudou.cli.scaffold.Skeleton;
 import io.doudou.openapi.DocumentProblem;
 import io.doudou.openapi.DocumentSources;
 

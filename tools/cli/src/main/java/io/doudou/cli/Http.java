@@ -1,19 +1,19 @@
 package io.doudou.cli;
 
-import io.doudou.cli.code.ExampleTests;
 import io.doudou.cli.code.ServiceCode;
 import io.doudou.cli.code.ServiceCode.Addition;
 import io.doudou.cli.code.ServiceCode.Plan;
+import io.doudou.cli.example.ExampleTests;
 import io.doudou.cli.project.Compilation;
-import io.doudou.cli.project.ExampleLogins;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Module;
-import io.doudou.cli.project.NewProject;
 import io.doudou.cli.project.Project;
-import io.doudou.cli.project.Skeleton;
 import io.doudou.cli.project.SourceText;
+import io.doudou.cli.scaffold.ExampleLogins;
+import io.doudou.cli.scaffold.NewProject;
+import io.doudou.cli.scaffold.Skeleton;
 import io.doudou.cli.shell.Terminal;
 
 import picocli.CommandLine.Command;

@@ -1,10 +1,10 @@
 package io.doudou.cli;
 
 import io.doudou.cli.project.Failure;
-import io.doudou.cli.project.GatewayProject;
 import io.doudou.cli.project.JavaFile;
-import io.doudou.cli.project.NewProject;
-import io.doudou.cli.project.SingleFileProject;
+import io.doudou.cli.scaffold.GatewayProject;
+import io.doudou.cli.scaffold.NewProject;
+import io.doudou.cli.scaffold.SingleFileProject;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

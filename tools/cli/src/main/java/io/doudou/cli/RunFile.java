@@ -1,9 +1,9 @@
 package io.doudou.cli;
 
 import io.doudou.cli.project.CompiledFile;
-import io.doudou.cli.project.FileLibraries;
 import io.doudou.cli.project.JavaFile;
 import io.doudou.cli.project.Javac;
+import io.doudou.cli.scaffold.FileLibraries;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.cli.watch.WatchedFile;

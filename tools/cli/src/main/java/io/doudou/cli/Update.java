@@ -1,20 +1,20 @@
 package io.doudou.cli;
 
 import io.doudou.cli.code.Endpoint;
-import io.doudou.cli.code.ExampleTests;
 import io.doudou.cli.code.ParameterOrder;
 import io.doudou.cli.code.ServiceCode;
 import io.doudou.cli.code.ServiceCode.Plan;
+import io.doudou.cli.example.ExampleTests;
 import io.doudou.cli.project.Compilation;
-import io.doudou.cli.project.ExampleLogins;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.GeneratedFiles;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Names;
-import io.doudou.cli.project.OpenApiProject;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.SourceText;
+import io.doudou.cli.scaffold.ExampleLogins;
+import io.doudou.cli.scaffold.OpenApiProject;
 import io.doudou.cli.shell.Terminal;
 
 import picocli.CommandLine.Command;

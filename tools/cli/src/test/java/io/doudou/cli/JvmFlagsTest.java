@@ -6,7 +6,7 @@ import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Names;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Service;
-import io.doudou.cli.project.Skeleton;
+import io.doudou.cli.scaffold.Skeleton;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

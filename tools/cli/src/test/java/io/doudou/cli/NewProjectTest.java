@@ -3,7 +3,7 @@ package io.doudou.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.cli.project.Names;
-import io.doudou.cli.project.Skeleton;
+import io.doudou.cli.scaffold.Skeleton;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

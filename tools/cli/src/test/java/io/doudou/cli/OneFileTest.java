@@ -7,11 +7,11 @@ import static org.assertj.core.api.Assertions.fail;
 
 import io.doudou.cli.project.CompiledFile;
 import io.doudou.cli.project.Failure;
-import io.doudou.cli.project.FileLibraries;
 import io.doudou.cli.project.JavaFile;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Names;
-import io.doudou.cli.project.SingleFileProject;
+import io.doudou.cli.scaffold.FileLibraries;
+import io.doudou.cli.scaffold.SingleFileProject;
 import io.doudou.cli.shell.Outcome;
 import io.doudou.cli.shell.Program;
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.cli.project.Compilation;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac;
-import io.doudou.cli.project.Skeleton;
 import io.doudou.cli.project.SourceText;
+import io.doudou.cli.scaffold.Skeleton;
 
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;

@@ -1,7 +1,7 @@
 package io.doudou.cli;
 
-import io.doudou.cli.project.FileLibraries;
 import io.doudou.cli.project.JavaFile;
+import io.doudou.cli.scaffold.FileLibraries;
 import io.doudou.testkit.JavaLauncher;
 
 import java.io.IOException;

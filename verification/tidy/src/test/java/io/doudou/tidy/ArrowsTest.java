@@ -166,7 +166,8 @@ class ArrowsTest {
                                     // the same way.
                                     "io.doudou.plugin",
                                     "io.doudou.task",
-                                    "io.doudou.time");
+                                    "io.doudou.time",
+                                    "io.doudou.time.pace");
                     default -> List.of(target);
                 };
         return !ProjectModule.isBelow(target, "io.doudou") || allowed.contains(target);

@@ -99,6 +99,7 @@ record ProjectModule(
                                     "http.form",
                                     "http.items",
                                     "http.memory",
+                                    "http.span",
                                     "http.text",
                                     "http.wire")
                             .with(NETTY),

@@ -5,8 +5,8 @@ import io.doudou.fault.ServiceException;
 import io.doudou.http.Attempt;
 import io.doudou.http.Tracing;
 import io.doudou.http.socket.NodeResponse;
+import io.doudou.http.span.SpanStream;
 import io.doudou.http.wire.ScopeHeaders;
-import io.doudou.http.wire.SpanStream;
 
 import java.util.OptionalLong;
 import java.util.function.Supplier;

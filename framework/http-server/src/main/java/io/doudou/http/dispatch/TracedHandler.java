@@ -7,7 +7,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Tracing;
 import io.doudou.http.items.ItemStream;
-import io.doudou.http.wire.SpanStream;
+import io.doudou.http.span.SpanStream;
 
 import java.io.InputStream;
 import java.util.function.Function;

@@ -4,7 +4,14 @@ import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.util.Trees;
 
-import io.doudou.cli.code.MethodText.Body;
+import io.doudou.cli.example.BoxedTypes;
+import io.doudou.cli.example.ExampleTests;
+import io.doudou.cli.example.MethodText;
+import io.doudou.cli.example.MethodText.Body;
+import io.doudou.cli.example.ResponseExamples;
+import io.doudou.cli.example.StoreText;
+import io.doudou.cli.example.StoredResource;
+import io.doudou.cli.example.TypeNames;
 import io.doudou.cli.project.Compilation;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Message;

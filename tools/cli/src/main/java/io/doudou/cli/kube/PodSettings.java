@@ -1,7 +1,7 @@
 package io.doudou.cli.kube;
 
-import io.doudou.cli.project.ExampleLogins;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.scaffold.ExampleLogins;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 

@@ -44,7 +44,7 @@ public record Coordinates(
      * @param position the source position, for error messages
      * @throws Failure if they are not valid
      */
-    static Coordinates of(String text, String position) {
+    public static Coordinates of(String text, String position) {
         var match = SYNTAX.matcher(text);
         if (!match.matches()) {
             var message = position + ": '" + text + "' names no library";
@@ -76,16 +76,16 @@ public record Coordinates(
                 && !version.equals(Release.CURRENT.version());
     }
 
-    boolean isBom() {
+    public boolean isBom() {
         return type.equals("pom");
     }
 
-    boolean isSameLibrary(Coordinates other) {
+    public boolean isSameLibrary(Coordinates other) {
         return group.equals(other.group) && artifact.equals(other.artifact);
     }
 
     /** The {@code dependency} element for a POM. */
-    String dependency() {
+    public String dependency() {
         var xml = new StringBuilder("    <dependency>\n");
         element(xml, "groupId", group);
         element(xml, "artifactId", artifact);

@@ -6,7 +6,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -20,17 +19,13 @@ public record Installation(Path home) {
 
     private static final String END = "</project>";
 
-    private static final String INSTALL_HINT =
-            "<!-- Not found? Unzip the release of Doudou with this version, and run its install."
-                    + " -->";
-
     /** The installation that this program was started from. */
     public static Optional<Installation> current() {
         return of(System.getProperty("java.class.path", ""));
     }
 
     /** The installation that has this class path. */
-    static Optional<Installation> of(String classPath) {
+    public static Optional<Installation> of(String classPath) {
         var isOneJar = !classPath.contains(File.pathSeparator);
         if (!isOneJar || !classPath.endsWith(File.separator + PROGRAM)) {
             return Optional.empty();
@@ -71,19 +66,6 @@ public record Installation(Path home) {
             LocalRepository.of(System.getenv(), home).add(release.get());
         }
         return release.isPresent();
-    }
-
-    /** Adds a comment to a new project's POM on what to do if Maven cannot find Doudou. */
-    static List<Skeleton.File> withInstallHint(List<Skeleton.File> files) {
-        return files.stream().map(Installation::withInstallHint).toList();
-    }
-
-    private static Skeleton.File withInstallHint(Skeleton.File file) {
-        if (!file.path().equals("pom.xml")) {
-            return file;
-        }
-        var pom = file.content().replaceFirst("(?m)^( *)<parent>", "$1" + INSTALL_HINT + "\n$0");
-        return new Skeleton.File(file.path(), pom);
     }
 
     /** Plugins need the same repository, because the compiler runs the generator. */

@@ -115,7 +115,7 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
     }
 
     /** The source for the compiler, which then accepts public types in a file of any name. */
-    SourceText source() {
+    public SourceText source() {
         return SourceText.singleFile(path, text);
     }
 }

@@ -54,7 +54,7 @@ public record Names(String project, String type, String packageName) {
     }
 
     /** Upper camel case by the rules of go-doudou. */
-    static String camel(String text) {
+    public static String camel(String text) {
         var camel = new StringBuilder();
         var capital = true;
         for (var character : text.strip().toCharArray()) {

@@ -37,7 +37,7 @@ import javax.xml.parsers.ParserConfigurationException;
  * @param processorPaths the annotation processors of the compiler, as {@code
  *     group:artifact:version} and the text of any further elements
  */
-record Pom(
+public record Pom(
         String artifact,
         String version,
         Optional<String> parent,
@@ -78,7 +78,7 @@ record Pom(
      *
      * @throws Failure when it is not valid XML
      */
-    static Pom read(Path file) {
+    public static Pom read(Path file) {
         try (var in = Files.newInputStream(file)) {
             var factory = DocumentBuilderFactory.newInstance();
             // No POM needs a document type, and its entities could read files of this machine.

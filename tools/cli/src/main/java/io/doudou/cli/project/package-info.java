@@ -1,5 +1,5 @@
 /**
- * A Doudou project on disk: its names, first files, modules and build.
+ * A Doudou project on disk: its names, modules and build.
  *
  * <p>Uses {@code shell}, and no commands. Begin with {@link io.doudou.cli.project.Project}.
  */

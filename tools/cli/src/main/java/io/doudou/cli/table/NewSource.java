@@ -2,7 +2,7 @@ package io.doudou.cli.table;
 
 import static java.util.stream.Collectors.joining;
 
-import io.doudou.cli.code.TypeNames;
+import io.doudou.cli.example.TypeNames;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.doudou.cli.table;
 
-import io.doudou.cli.project.StoredType;
+import io.doudou.cli.scaffold.StoredType;
 
 import java.util.Map;
 import java.util.Objects;

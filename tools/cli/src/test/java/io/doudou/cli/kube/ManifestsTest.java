@@ -8,7 +8,7 @@ import io.doudou.cli.kube.Manifests.Written;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Names;
-import io.doudou.cli.project.Skeleton;
+import io.doudou.cli.scaffold.Skeleton;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.testkit.RequiredTool;

@@ -3,7 +3,7 @@ package io.doudou.cli.pack;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.cli.project.Names;
-import io.doudou.cli.project.Skeleton;
+import io.doudou.cli.scaffold.Skeleton;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.testkit.RequiredTool;

@@ -3,6 +3,8 @@ package io.doudou.cli.project;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.cli.scaffold.Skeleton;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -62,7 +64,7 @@ class InstallationTest {
 
     @Test
     void aNewProjectNamesNoFolderOfThisMachine() {
-        assertThat(Installation.withInstallHint(skeleton()))
+        assertThat(Skeleton.withInstallHint(skeleton()))
                 .noneMatch(file -> file.content().contains("file:"))
                 .filteredOn(file -> file.content().contains("run its install"))
                 .extracting(Skeleton.File::path)
