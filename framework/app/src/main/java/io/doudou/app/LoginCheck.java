@@ -80,7 +80,7 @@ final class LoginCheck {
     /** Describes the first setting that asks for a login. */
     private static Optional<String> request(Settings settings, List<Option<?>> options) {
         for (var key : KEYS) {
-            if (isOn(key, settings)) {
+            if (isOn(key, settings) || isOn(key + "_FILE", settings)) {
                 return Optional.of(key + " is set");
             }
         }

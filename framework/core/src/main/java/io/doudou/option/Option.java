@@ -100,7 +100,10 @@ public final class Option<T> {
         return new Option<>(key, kind, fallback, rule.and(condition, limit), info);
     }
 
-    /** Returns a copy marked as secret: pages and logs mask its value. */
+    /**
+     * Returns a copy marked as secret: pages and logs mask its value, and {@code NAME_FILE} can
+     * name a file that has it.
+     */
     public Option<T> secret() {
         return with(new OptionInfo(true, info.otherKeys(), info.about()));
     }

@@ -1,6 +1,7 @@
 package io.doudou.option;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +25,9 @@ import java.util.TreeSet;
  * value or else the default, whatever files say; only a string option takes the empty string as a
  * value.
  *
+ * <p>In place of a {@linkplain Option#secret secret}, a source may have {@code NAME_FILE}: the path
+ * of a file with the value.
+ *
  * <p>Loops instead of streams, because this runs while a program starts, when each lambda takes the
  * JVM longer than all of this work.
  */
@@ -39,17 +43,23 @@ public final class Settings {
 
     private static final int ENVIRONMENT_LENGTH_MAX = 64;
 
-    private static final Settings NONE = new Settings(List.of(), Map.of(), List.of());
+    private static final Settings NONE =
+            new Settings(List.of(), Map.of(), List.of(), new SecretFiles(Path.of("")));
 
     private final List<SettingsSource> sources;
     private final Map<String, Object> program;
     private final List<String> unreadable;
+    private final SecretFiles files;
 
     private Settings(
-            List<SettingsSource> sources, Map<String, Object> program, List<String> unreadable) {
+            List<SettingsSource> sources,
+            Map<String, Object> program,
+            List<String> unreadable,
+            SecretFiles files) {
         this.sources = List.copyOf(sources);
         this.program = Map.copyOf(program);
         this.unreadable = List.copyOf(unreadable);
+        this.files = files;
     }
 
     /** Settings without any value: every option has its default. For tests. */
@@ -88,12 +98,13 @@ public final class Settings {
                 name.isEmpty()
                         ? Optional.<SettingsSource>empty()
                         : envFile(".env." + name, folder, unreadable);
-        return new Settings(withFile(withFile(sources, specific), general), Map.of(), unreadable);
+        var all = withFile(withFile(sources, specific), general);
+        return new Settings(all, Map.of(), unreadable, new SecretFiles(folder));
     }
 
     private static String environment(List<SettingsSource> sources, List<String> unreadable) {
         try {
-            return new Settings(sources, Map.of(), List.of()).get(ENVIRONMENT);
+            return new Settings(sources, Map.of(), List.of(), NONE.files).get(ENVIRONMENT);
         } catch (IllegalArgumentException wrong) {
             unreadable.add(String.valueOf(wrong.getMessage()));
             return "";
@@ -128,13 +139,13 @@ public final class Settings {
 
     /** The files that were found in the parent folder, such as {@code ../.env}. */
     public List<String> filesAbove() {
-        var files = new ArrayList<String>();
+        var above = new ArrayList<String>();
         for (var source : sources) {
             if (source.origin().startsWith("../")) {
-                files.add(source.origin());
+                above.add(source.origin());
             }
         }
-        return files;
+        return above;
     }
 
     /**
@@ -146,7 +157,13 @@ public final class Settings {
         option.check(value, "the program");
         var more = new TreeMap<>(program);
         more.put(option.key(), value);
-        return new Settings(sources, more, unreadable);
+        return new Settings(sources, more, unreadable, files);
+    }
+
+    /** Returns a copy that reads the files of secrets again, to follow one that is rotated. */
+    @Experimental
+    public Settings withCurrentSecrets() {
+        return new Settings(sources, program, unreadable, files.unread());
     }
 
     /**
@@ -157,7 +174,9 @@ public final class Settings {
     public <T> T get(Option<T> option) {
         var chosen = chosen(option);
         if (chosen.isPresent()) {
-            return option.parse(chosen.get().text(), chosen.get().origin());
+            var found = chosen.get();
+            var text = found.isPath() ? files.value(found.text(), found.origin()) : found.text();
+            return option.parse(text, found.origin());
         }
         @SuppressWarnings("unchecked") // Safe: with() stored it for an option with this key.
         var value = (T) program.get(option.key());
@@ -180,7 +199,7 @@ public final class Settings {
 
     /** The text of any variable, whether or not it is an option: {@code USERSVC}. */
     public Optional<String> text(String name) {
-        var found = find(name, List.of());
+        var found = find(List.of(name), false);
         if (found.isPresent()) {
             return Optional.of(found.get().text());
         }
@@ -192,7 +211,13 @@ public final class Settings {
     public boolean hasNameEnding(String end) {
         return sources.stream()
                 .anyMatch(
-                        each -> each.texts().keySet().stream().anyMatch(key -> key.endsWith(end)));
+                        each ->
+                                each.texts().keySet().stream()
+                                        .anyMatch(
+                                                key ->
+                                                        key.endsWith(end)
+                                                                || key.endsWith(
+                                                                        end + SecretFiles.SUFFIX)));
     }
 
     /**
@@ -204,8 +229,9 @@ public final class Settings {
         var mistakes = new ArrayList<>(unreadable);
         var flags = new ArrayList<String>();
         for (var option : known) {
-            flags.add("--" + option.flagName());
-            option.otherKeys().forEach(other -> flags.add("--" + Option.flagName(other)));
+            for (var name : acceptedNames(option)) {
+                flags.add("--" + Option.flagName(name));
+            }
         }
         for (var name : names(true)) {
             var flag = "--" + name;
@@ -215,7 +241,7 @@ public final class Settings {
                 mistakes.add(flag + " is not a setting" + NearestName.hint(flag, flags));
             }
         }
-        for (var option : known) {
+        for (var option : withLoginsInFiles(known)) {
             try {
                 get(option);
             } catch (IllegalArgumentException wrong) {
@@ -228,20 +254,34 @@ public final class Settings {
         return mistakes;
     }
 
+    /**
+     * The login of a service, such as {@code PETSTORE_LOGIN}, is a secret that no option declares.
+     */
+    private List<Option<?>> withLoginsInFiles(List<Option<?>> known) {
+        var all = new ArrayList<>(known);
+        for (var name : names(false)) {
+            if (name.endsWith("_LOGIN" + SecretFiles.SUFFIX)
+                    && known.stream().noneMatch(option -> option.key().equals(name))) {
+                all.add(Option.text(name.substring(0, name.lastIndexOf('_')), "").secret());
+            }
+        }
+        return all;
+    }
+
     private static boolean isAddress(@Nullable String text) {
         return text != null && text.matches("(http|https|mucp|mucps|grpc|grpcs|ws|wss)://.*");
     }
 
     /**
      * Warnings for the operator: one sentence for each set {@code GDD_} name that is not a known
-     * option, with the nearest known name.
+     * option, with the nearest known name, and for each secret that is set beside its file.
      */
     public List<String> warnings(List<Option<?>> known) {
         var keys = new ArrayList<String>();
         var aliases = new ArrayList<String>();
         for (var option : known) {
             keys.add(option.key());
-            aliases.addAll(option.otherKeys());
+            aliases.addAll(acceptedNames(option));
         }
         var warnings = new ArrayList<String>();
         for (var name : names(false)) {
@@ -252,7 +292,20 @@ public final class Settings {
                 warnings.add(name + " is not a setting" + NearestName.hint(name, keys));
             }
         }
+        for (var option : known) {
+            if (SecretFiles.mayHold(option) && hidesFile(option)) {
+                warnings.add(
+                        "%1$s_FILE is not read, because %1$s is set too".formatted(option.key()));
+            }
+        }
         return warnings;
+    }
+
+    private boolean hidesFile(Option<?> option) {
+        var chosen = chosen(option);
+        return chosen.isPresent()
+                && !chosen.get().isPath()
+                && !text(option.key() + SecretFiles.SUFFIX).orElse("").isBlank();
     }
 
     /** The known options with their values, sorted by key; secrets are masked. */
@@ -278,23 +331,45 @@ public final class Settings {
 
     /** The value that the operator set; a blank one counts as unset, except for string options. */
     private Optional<Found> chosen(Option<?> option) {
-        var found = find(option.key(), option.otherKeys());
+        var found = find(keys(option), SecretFiles.mayHold(option));
         var isSet = found.isPresent() && (option.isText() || !found.get().text().isBlank());
         return isSet ? found : Optional.empty();
     }
 
-    /** Searches each source for the key, then for its aliases. */
-    private Optional<Found> find(String key, List<String> otherKeys) {
+    /**
+     * Searches each source for the key, then for its aliases. A file fills in for a blank value.
+     */
+    private Optional<Found> find(List<String> keys, boolean mayBeInFile) {
         for (var source : sources) {
-            var text = source.text(key);
-            for (var other : otherKeys) {
-                text = text.isPresent() ? text : source.text(other);
-            }
-            if (text.isPresent()) {
-                return Optional.of(new Found(text.get(), source.origin()));
+            for (var key : keys) {
+                var text = source.text(key);
+                var path = mayBeInFile ? source.text(key + SecretFiles.SUFFIX).orElse("") : "";
+                if (!path.isBlank() && text.orElse("").isBlank()) {
+                    var origin = key + SecretFiles.SUFFIX + " in " + source.origin();
+                    return Optional.of(new Found(path.strip(), origin, true));
+                }
+                if (text.isPresent()) {
+                    return Optional.of(new Found(text.get(), source.origin(), false));
+                }
             }
         }
         return Optional.empty();
+    }
+
+    private static List<String> acceptedNames(Option<?> option) {
+        var names = keys(option);
+        if (SecretFiles.mayHold(option)) {
+            for (var key : keys(option)) {
+                names.add(key + SecretFiles.SUFFIX);
+            }
+        }
+        return names;
+    }
+
+    private static List<String> keys(Option<?> option) {
+        var keys = new ArrayList<>(option.otherKeys());
+        keys.addFirst(option.key());
+        return keys;
     }
 
     private static boolean isValidEnvironmentName(String name) {
@@ -311,5 +386,6 @@ public final class Settings {
         return names;
     }
 
-    private record Found(String text, String origin) {}
+    /** A value, or the path of the file that has it. */
+    private record Found(String text, String origin, boolean isPath) {}
 }

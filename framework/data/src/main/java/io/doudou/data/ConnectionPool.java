@@ -143,6 +143,10 @@ final class ConnectionPool implements AutoCloseable {
         return new PoolMetrics(database).of(pool);
     }
 
+    boolean isEmpty() {
+        return pool.getTotalConnections() == 0;
+    }
+
     boolean isClosed() {
         return source.isClosed();
     }

@@ -67,6 +67,7 @@ public final class Database implements Resource {
     private Database(
             String name,
             DatabaseAddress address,
+            Supplier<DatabaseAddress> current,
             int connectionsMax,
             Duration timeout,
             PageLimit pageLimit) {
@@ -76,7 +77,7 @@ public final class Database implements Resource {
         this.dialect = Dialect.ofUrl(address.url());
         this.serialTurns = new SerialTurns(dialect, timeout);
         this.commitTurns = new CommitTurns(address.url());
-        this.driver = new DriverSource(address);
+        this.driver = new DriverSource(address, current);
         this.memory = MemoryDatabase.keep(address);
         var connector = new RetryingConnector(driver, ticker);
         this.pool = pool(connector, dialect, connectionsMax, timeout);
@@ -91,15 +92,17 @@ public final class Database implements Resource {
      */
     public static Database of(Settings settings) {
         MissingAddress.warn(settings, Database.class.getClassLoader());
-        var address = DatabaseAddress.of(settings).forPool();
+        Supplier<DatabaseAddress> current =
+                () -> DatabaseAddress.of(settings.withCurrentSecrets()).forPool();
+        var address = current.get();
         if (!settings.get(DatabaseOptions.MIGRATE)) {
-            return open(MAIN, address, settings);
+            return open(MAIN, address, current, settings);
         }
         try (var _ = MemoryDatabase.keep(address);
                 var file = SharedH2File.keep(address)) {
             var libraries = Database.class.getClassLoader();
             new Migrations(address, Dialect.ofUrl(address.url()), libraries).apply();
-            return file.handTo(open(MAIN, address, settings));
+            return file.handTo(open(MAIN, address, current, settings));
         }
     }
 
@@ -111,6 +114,11 @@ public final class Database implements Resource {
      * @throws IllegalArgumentException if the setting is empty or the database is not supported
      */
     public static Database of(Settings settings, String name) {
+        Supplier<DatabaseAddress> current = () -> address(name, settings.withCurrentSecrets());
+        return open(name, current.get(), current, settings);
+    }
+
+    private static DatabaseAddress address(String name, Settings settings) {
         var url = DatabaseOptions.url(name);
         var address = settings.get(url).strip();
         if (address.isEmpty()) {
@@ -118,14 +126,19 @@ public final class Database implements Resource {
                     "%s is empty: set it to the JDBC address of the database \"%s\""
                             .formatted(url.key(), name));
         }
-        return open(name, new DatabaseAddress(address, "", "").forPool(), settings);
+        return new DatabaseAddress(address, "", "").forPool();
     }
 
-    private static Database open(String name, DatabaseAddress address, Settings settings) {
+    private static Database open(
+            String name,
+            DatabaseAddress address,
+            Supplier<DatabaseAddress> current,
+            Settings settings) {
         var database =
                 new Database(
                         name,
                         address,
+                        current,
                         settings.get(DatabaseOptions.CONNECTIONS_MAX),
                         settings.get(DatabaseOptions.CONNECTION_TIMEOUT),
                         PageLimit.of(settings));
@@ -138,9 +151,11 @@ public final class Database implements Resource {
 
     /** Opens the database at a JDBC URL, with default settings. */
     public static Database at(String url) {
+        var address = new DatabaseAddress(url, "", "").forPool();
         return new Database(
                 MAIN,
-                new DatabaseAddress(url, "", "").forPool(),
+                address,
+                () -> address,
                 DatabaseOptions.CONNECTIONS_MAX.fallback(),
                 DatabaseOptions.CONNECTION_TIMEOUT.fallback(),
                 PageLimit.of(Settings.none()));
@@ -424,7 +439,12 @@ public final class Database implements Resource {
         return Figure.listOf(pool.metrics(name));
     }
 
-    private void ping() throws SQLException {
+    void ping() throws SQLException {
+        var refusal = driver.refusedLogin();
+        if (refusal.isPresent() && pool.isEmpty()) {
+            // The check would time out before the pool does, and hide the cause.
+            throw refusal.get();
+        }
         var connection = pool.borrow();
         try (var statement = connection.createStatement()) {
             statement.execute("select 1");

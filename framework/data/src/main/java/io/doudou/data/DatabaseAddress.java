@@ -154,6 +154,8 @@ public record DatabaseAddress(String url, String user, String password) {
         if (!user.isEmpty()) {
             properties.setProperty("user", user);
             properties.setProperty("password", password);
+        } else if (!password.isEmpty() && url.matches("(?!.*[?&]password=).*[?&]user=.*")) {
+            properties.setProperty("password", password);
         }
         return properties;
     }

@@ -28,7 +28,7 @@ public final class DatabaseOptions {
     /** The user to log in as. */
     public static final Option<String> USER = Option.text("DB_USER", "");
 
-    /** The password of {@link #USER}. */
+    /** The password of {@link #USER}, or of the user in a {@link #URL} that has no password. */
     public static final Option<String> PASSWORD = Option.text("DB_PASSWD", "").secret();
 
     /** The name of the database on its server. */

@@ -10,7 +10,9 @@ import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
@@ -21,6 +23,7 @@ final class DriverSource implements DataSource {
 
     private final DatabaseAddress address;
     private final DataSource driver;
+    private final RotatingLogin login;
     private final @Nullable SqliteConnections sqlite;
     private final AtomicBoolean isVersionChecked = new AtomicBoolean();
 
@@ -30,6 +33,14 @@ final class DriverSource implements DataSource {
     private boolean isRecovered;
 
     DriverSource(DatabaseAddress address) {
+        this(address, () -> address);
+    }
+
+    /** Asks {@code current} for the login of each connection, unless the database is in memory. */
+    DriverSource(DatabaseAddress address, Supplier<DatabaseAddress> current) {
+        this.login =
+                new RotatingLogin(
+                        address, MemoryDatabase.isInMemory(address) ? () -> address : current);
         this.address = address;
         this.driver = driver(address);
         this.sqlite =
@@ -79,10 +90,7 @@ final class DriverSource implements DataSource {
     }
 
     private Connection connect() throws SQLException {
-        var connection =
-                MariaDbTls.connect(
-                        address,
-                        each -> (each.equals(address) ? driver : driver(each)).getConnection());
+        var connection = login.connect(current -> MariaDbTls.connect(current, this::open));
         try {
             isBehindPooler |= PostgresPooler.adapt(connection, address);
             if (!isVersionChecked.getAndSet(true)) {
@@ -98,6 +106,15 @@ final class DriverSource implements DataSource {
             connection.close();
             throw failure;
         }
+    }
+
+    private Connection open(DatabaseAddress at) throws SQLException {
+        return (at.equals(address) ? driver : driver(at)).getConnection();
+    }
+
+    /** Why the last attempt failed, if the server refused its login. */
+    Optional<SQLException> refusedLogin() {
+        return login.refusal();
     }
 
     /** Whether a connection has led to a {@linkplain PostgresPooler pooler}. */

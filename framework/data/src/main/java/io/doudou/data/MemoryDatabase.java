@@ -36,7 +36,7 @@ final class MemoryDatabase implements AutoCloseable {
         }
     }
 
-    private static boolean isInMemory(DatabaseAddress address) {
+    static boolean isInMemory(DatabaseAddress address) {
         return URL.matcher(address.url()).lookingAt();
     }
 

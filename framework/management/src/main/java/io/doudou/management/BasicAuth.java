@@ -22,12 +22,18 @@ final class BasicAuth implements Filter {
     private static final String BASIC = "Basic ";
 
     private final byte[] expected;
+    private final byte[] other;
     private final GuessLimit guesses;
 
-    private BasicAuth(String user, String password, Ticker ticker) {
+    private BasicAuth(String user, String password, String other, Ticker ticker) {
         this.guesses = new GuessLimit(ticker);
+        this.expected = header(user, password);
+        this.other = other.isBlank() ? expected : header(user, other);
+    }
+
+    private static byte[] header(String user, String password) {
         var pair = (user + ":" + password).getBytes(UTF_8);
-        this.expected = (BASIC + Base64.getEncoder().encodeToString(pair)).getBytes(UTF_8);
+        return (BASIC + Base64.getEncoder().encodeToString(pair)).getBytes(UTF_8);
     }
 
     static Filter of(Settings settings, Ticker ticker) {
@@ -38,9 +44,17 @@ final class BasicAuth implements Filter {
                     "%s or %s is set, but the password is blank, so the management pages would be open; set both"
                             .formatted(ManagementOptions.USER.key(), ManagementOptions.PASS.key()));
         }
+        var other = settings.get(ManagementOptions.OTHER_PASS);
+        if (password.isBlank() && !other.isBlank()) {
+            throw new IllegalArgumentException(
+                    "%s is set without %s, so the management pages would be open"
+                            .formatted(
+                                    ManagementOptions.OTHER_PASS.key(),
+                                    ManagementOptions.PASS.key()));
+        }
         return user.isBlank() && password.isBlank()
                 ? (request, next) -> next.handle(request)
-                : new BasicAuth(user, password, ticker);
+                : new BasicAuth(user, password, other, ticker);
     }
 
     @Override
@@ -49,7 +63,8 @@ final class BasicAuth implements Filter {
         if (!given.startsWith(BASIC)) {
             return refused();
         }
-        var isRight = MessageDigest.isEqual(expected, given.getBytes(UTF_8));
+        var bytes = given.getBytes(UTF_8);
+        var isRight = MessageDigest.isEqual(expected, bytes) || MessageDigest.isEqual(other, bytes);
         // There is only one user, so every guess is one at that user.
         guesses.count(request.remoteAddress(), "", isRight);
         return isRight ? next.handle(request) : refused();

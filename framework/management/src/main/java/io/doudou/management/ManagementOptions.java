@@ -37,6 +37,13 @@ public final class ManagementOptions {
     public static final Option<String> PASS = Option.text("GDD_MANAGE_PASS", "").secret();
 
     /**
+     * A second password that the management pages accept while {@link #PASS} is being replaced.
+     * Remove it afterwards.
+     */
+    public static final Option<String> OTHER_PASS =
+            Option.text("GDD_MANAGE_OTHER_PASS", "").secret();
+
+    /**
      * The role required for the management pages, checked with the application's own logins instead
      * of {@code GDD_MANAGE_USER} and {@code GDD_MANAGE_PASS}. Empty: those two apply.
      */
@@ -67,7 +74,7 @@ public final class ManagementOptions {
 
     /** All options of this module. */
     public static final List<Option<?>> ALL =
-            List.of(ENABLE, PORT, USER, PASS, ROLE, RECORD, KEY, PEER_TIMEOUT);
+            List.of(ENABLE, PORT, USER, PASS, OTHER_PASS, ROLE, RECORD, KEY, PEER_TIMEOUT);
 
     private static final int KEY_CHARS_MIN = 16;
 
@@ -94,6 +101,7 @@ public final class ManagementOptions {
         return new ConsoleSettings(
                 settings.get(USER),
                 settings.get(PASS),
+                settings.get(OTHER_PASS),
                 settings.get(ROLE),
                 settings.get(KEY),
                 settings.get(PORT),

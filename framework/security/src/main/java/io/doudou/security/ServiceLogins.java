@@ -2,12 +2,14 @@ package io.doudou.security;
 
 import io.doudou.http.Attempt;
 import io.doudou.http.CallFilter;
+import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
 import io.doudou.time.Ticker;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -42,7 +44,7 @@ final class ServiceLogins implements CallFilter {
 
     private List<ServiceLogin> read(String service) {
         var key = Registry.addressKey(service) + SUFFIX;
-        return settings.text(key)
+        return Optional.of(settings.get(Option.text(key, "").secret()))
                 .filter(text -> !text.isBlank())
                 .map(text -> new ServiceLoginReader(key, text, settings, ticker).read())
                 .orElse(List.of());

@@ -70,7 +70,12 @@ final class ClusterOptions {
         var envelope =
                 Envelope.plain()
                         .withLabel(optionOrEnvironment(label, "GDD_MEM_LABEL", context))
-                        .withKeyRing(ring(optionOrEnvironment(key, "GDD_MEM_KEY", context)));
+                        .withKeyRing(
+                                ring(
+                                        key.orElseGet(
+                                                () ->
+                                                        Secrets.ofEnvironment(
+                                                                "GDD_MEM_KEY", context))));
         return new ClusterClient(
                 seeds, envelope, dialect.map(ClusterOptions::dialect), timeout(), context.ticker());
     }

@@ -60,9 +60,9 @@ final class NodeOptions {
             return Optional.of("Bearer " + token);
         }
         var pair =
-                settings.text("GDD_MANAGE_USER").orElse("")
+                Secrets.of("GDD_MANAGE_USER", settings)
                         + ":"
-                        + settings.text("GDD_MANAGE_PASS").orElse("");
+                        + Secrets.of("GDD_MANAGE_PASS", settings);
         return pair.equals(":")
                 ? Optional.empty()
                 : Optional.of("Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));

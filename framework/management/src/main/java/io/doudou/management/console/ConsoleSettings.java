@@ -7,6 +7,7 @@ import java.time.Duration;
 /**
  * The settings of the management pages that the console needs. A text is empty if it is not set.
  *
+ * @param otherPassword accepted too, but never sent
  * @param key the secret by which nodes know each other
  * @param pagesPort the port of this node's pages
  * @param peerTimeout how long a page waits for other nodes
@@ -15,6 +16,7 @@ import java.time.Duration;
 public record ConsoleSettings(
         String user,
         String password,
+        String otherPassword,
         String role,
         String key,
         int pagesPort,

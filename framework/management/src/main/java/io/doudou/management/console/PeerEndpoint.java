@@ -33,6 +33,7 @@ final class PeerEndpoint {
     private final OwnAnswers answers;
     private final Tickets tickets;
     private final Optional<Seal> seal;
+    private final Optional<Seal> otherSeal;
     private final boolean hasLogin;
     private final boolean isKeyGuessable;
     private final GuessLimit guesses;
@@ -46,6 +47,7 @@ final class PeerEndpoint {
         this.answers = answers;
         this.tickets = tickets;
         this.seal = seal;
+        this.otherSeal = Seal.ofOtherPassword(settings);
         this.hasLogin = settings.hasLogin();
         this.isKeyGuessable = settings.key().isBlank();
         this.guesses = new GuessLimit(ticker);
@@ -85,7 +87,8 @@ final class PeerEndpoint {
                 answer -> Json.object().put("plain", answer));
     }
 
-    private Response sealed(Seal key, String sealed, Request request) throws InterruptedException {
+    private Response sealed(Seal own, String sealed, Request request) throws InterruptedException {
+        var key = otherSeal.filter(other -> other.open(sealed, "").isPresent()).orElse(own);
         var opened = key.open(sealed, "");
         if (isKeyGuessable) {
             guesses.count(request.remoteAddress(), "", opened.isPresent());

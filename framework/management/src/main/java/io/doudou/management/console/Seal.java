@@ -52,6 +52,14 @@ final class Seal {
         return Optional.of(derived(settings.user() + ":" + password, ITERATIONS));
     }
 
+    /** The seal of nodes whose password is this node's second one. */
+    static Optional<Seal> ofOtherPassword(ConsoleSettings settings) {
+        return settings.otherPassword().isBlank() || !settings.key().isBlank()
+                ? Optional.empty()
+                : Optional.of(
+                        derived(settings.user() + ":" + settings.otherPassword(), ITERATIONS));
+    }
+
     private static Seal derived(String secret, int iterations) {
         try {
             var spec = new PBEKeySpec(secret.toCharArray(), SALT, iterations, KEY_BITS);

@@ -195,7 +195,7 @@ class PeersTest {
         var request =
                 new Request(
                         "POST", "/", "", Map.of(), new FieldList(), question, "127.0.0.1", "http");
-        var settings = new ConsoleSettings("", "", "", "", 0, Duration.ofSeconds(1));
+        var settings = new ConsoleSettings("", "", "", "", "", 0, Duration.ofSeconds(1));
         var console = new Console(new Asker(), settings, hanging, Ticker.system());
         Thread.currentThread().interrupt();
         var response = console.peer(request);
@@ -230,6 +230,27 @@ class PeersTest {
                 .doesNotContain(id(shop));
         assertThatThrownBy(() -> asker.page("203.0.113.9", "traces", ""))
                 .hasMessageContaining("GDD_MANAGE_PASS");
+    }
+
+    @Test
+    void nodesAnswerEachOtherWhileThePasswordIsReplaced() throws Exception {
+        var before = shop(PASSWORD[0], PASSWORD[1], "GDD_MANAGE_OTHER_PASS=next");
+        var after =
+                shop(PASSWORD[0], "GDD_MANAGE_PASS=next", "GDD_MANAGE_OTHER_PASS=correct horse");
+        var page =
+                new Asker(PASSWORD)
+                        .listing("before", before.address())
+                        .listing("after", after.address())
+                        .page("traces", "");
+        assertThat(page.at("answered").text()).isEqualTo("3");
+        assertThat(Nodes.send(after, "GET /go-doudou/prometheus", Nodes.LOGIN).status())
+                .isEqualTo(200);
+    }
+
+    @Test
+    void aSecondPasswordAloneStopsTheStart() {
+        assertThatThrownBy(() -> shop("GDD_MANAGE_OTHER_PASS=next"))
+                .hasMessageContaining("GDD_MANAGE_OTHER_PASS is set without GDD_MANAGE_PASS");
     }
 
     @Test

@@ -34,24 +34,20 @@ final class ClusterSettings {
 
     /** The same for all nodes. An empty value turns off what a {@code .env} file has. */
     private static final Map<String, String> FIXED =
-            Map.ofEntries(
-                    Map.entry("GDD_HOST", Ports.HOST),
-                    Map.entry("GDD_HTTP_ADVERTISE", ""),
-                    Map.entry("GDD_REGISTRY", "gossip"),
-                    Map.entry("GDD_MEM_BIND", Ports.HOST),
-                    Map.entry("GDD_MEM_HOST", Ports.HOST),
-                    Map.entry("GDD_MEM_KEY", ""),
-                    Map.entry("GDD_MEM_ENCRYPTION", ""),
-                    Map.entry("GDD_MEM_DIALECT", "memberlist"),
-                    Map.entry("GDD_MEM_CIDRS_ALLOWED", ""),
-                    Map.entry("GDD_MEM_MEMBERS_FILE", ""),
-                    Map.entry("GDD_MANAGE_ENABLE", "true"),
-                    // Without a login, nodes on one machine trust each other for the console.
-                    Map.entry("GDD_MANAGE_USER", ""),
-                    Map.entry("GDD_MANAGE_PASS", ""),
-                    Map.entry("GDD_MANAGE_ROLE", ""),
-                    Map.entry("GDD_MANAGE_KEY", ""),
-                    Map.entry("GDD_MANAGE_PORT", ""));
+            withoutSecrets(
+                    Map.ofEntries(
+                            Map.entry("GDD_HOST", Ports.HOST),
+                            Map.entry("GDD_HTTP_ADVERTISE", ""),
+                            Map.entry("GDD_REGISTRY", "gossip"),
+                            Map.entry("GDD_MEM_BIND", Ports.HOST),
+                            Map.entry("GDD_MEM_HOST", Ports.HOST),
+                            Map.entry("GDD_MEM_ENCRYPTION", ""),
+                            Map.entry("GDD_MEM_DIALECT", "memberlist"),
+                            Map.entry("GDD_MEM_CIDRS_ALLOWED", ""),
+                            Map.entry("GDD_MEM_MEMBERS_FILE", ""),
+                            Map.entry("GDD_MANAGE_ENABLE", "true"),
+                            Map.entry("GDD_MANAGE_ROLE", ""),
+                            Map.entry("GDD_MANAGE_PORT", "")));
 
     private static final Set<String> CHOSEN =
             Set.of("GDD_MEM_SEED", "GDD_MEM_PORT", "GDD_MEM_LABEL", "GDD_MEM_NAME", "GDD_NODE_ID");
@@ -69,6 +65,22 @@ final class ClusterSettings {
         this.options = options;
         this.ports = ports;
         this.label = "run-" + Integer.toHexString(folder.toString().hashCode());
+    }
+
+    /** Without a login, nodes on one machine trust each other for the console. */
+    private static Map<String, String> withoutSecrets(Map<String, String> others) {
+        var all = new HashMap<>(others);
+        for (var name :
+                List.of(
+                        "MEM_KEY",
+                        "MANAGE_USER",
+                        "MANAGE_PASS",
+                        "MANAGE_OTHER_PASS",
+                        "MANAGE_KEY")) {
+            all.put("GDD_" + name, "");
+            all.put("GDD_" + name + "_FILE", "");
+        }
+        return Map.copyOf(all);
     }
 
     /** Whether a flag, such as {@code --mem-seed}, would override one of these variables. */
