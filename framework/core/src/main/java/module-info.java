@@ -24,6 +24,10 @@ module io.doudou.core {
             io.doudou.mcp,
             io.doudou.openapi,
             io.doudou.testkit;
+    exports io.doudou.contract to
+            io.doudou.app,
+            io.doudou.generator,
+            io.doudou.management;
     exports io.doudou.fault;
     exports io.doudou.figure;
     exports io.doudou.health;

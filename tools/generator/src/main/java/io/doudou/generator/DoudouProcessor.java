@@ -1,7 +1,7 @@
 package io.doudou.generator;
 
 import io.doudou.generator.check.Checks;
-import io.doudou.generator.model.JavaName;
+import io.doudou.generator.contract.SectionReader;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
@@ -32,8 +32,10 @@ import java.util.Set;
 
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.FilerException;
+import javax.annotation.processing.ProcessingEnvironment;
 import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.SourceVersion;
+import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
@@ -67,6 +69,18 @@ public final class DoudouProcessor extends AbstractProcessor {
     /** The records that have their builder, though their DAO may have been deferred. */
     private final Set<String> withBuilder = new HashSet<>();
 
+    @SuppressWarnings("NullAway.Init") // The compiler calls init first.
+    private ContractCheck contract;
+
+    /** Whether a type stays unresolved, so that the contract would seem to lack it. */
+    private boolean isIncomplete;
+
+    @Override
+    public synchronized void init(ProcessingEnvironment environment) {
+        super.init(environment);
+        contract = new ContractCheck(environment);
+    }
+
     /** All annotations, because the compiler warns about the options of an unused processor. */
     @Override
     public Set<String> getSupportedAnnotationTypes() {
@@ -92,13 +106,31 @@ public final class DoudouProcessor extends AbstractProcessor {
         MisplacedTools.report(annotations, round, processingEnv.getMessager());
         try {
             var options = ProcessorOptions.read(processingEnv.getOptions());
+            contract.begin(round);
             for (var type : typesOf(annotations, round)) {
                 process(type, options, round.processingOver());
+            }
+            if (round.processingOver() && !round.errorRaised() && !isIncomplete) {
+                ProcessorOptions.breaks(processingEnv.getOptions()).ifPresent(this::reportBreaks);
             }
         } catch (IllegalArgumentException invalidOption) {
             processingEnv.getMessager().printError(invalidOption.getMessage());
         }
         return false;
+    }
+
+    private void reportBreaks(Diagnostic.Kind kind) {
+        try {
+            for (var problem : contract.breaks()) {
+                if (problem.origin() instanceof ElementOrigin at) {
+                    report(kind, problem, at.element());
+                } else {
+                    processingEnv.getMessager().printMessage(kind, problem.message());
+                }
+            }
+        } catch (IOException failure) {
+            processingEnv.getMessager().printError("cannot check the contract: " + failure);
+        }
     }
 
     /** The deferred types, and those that have one of our annotations or a method with one. */
@@ -199,7 +231,7 @@ public final class DoudouProcessor extends AbstractProcessor {
             writeSources(javaWriter(type).writeClient(service), type);
             return;
         }
-        var shapes = numbered(service.javaName(), ShapesReader.read(service), type);
+        var shapes = numbered(SectionReader.read(service), ShapesReader.read(service), type);
         if (shapes.isPresent()) {
             writeSources(javaWriter(type).write(service, shapes.get()), type);
             writeDocuments(service, type);
@@ -211,7 +243,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         var reader = new TopicsReader(elements(), options, Comments.of(processingEnv));
         var topics = reader.read(type);
         if (!defers(reader, type, isLastRound) && reportAll(reader, Checks.of(topics), type)) {
-            var shapes = numbered(topics.contract().javaName(), ShapesReader.read(topics), type);
+            var shapes = numbered(SectionReader.read(topics), ShapesReader.read(topics), type);
             if (shapes.isPresent()) {
                 writeSources(javaWriter(type).write(topics, shapes.get()), type);
             }
@@ -233,11 +265,13 @@ public final class DoudouProcessor extends AbstractProcessor {
         if (reader.problems().isEmpty() && !reader.isUnresolved()) {
             writeSources(javaWriter(type).write(table), type);
             writeDocument(type, TableDocument.SUFFIX, TableDocument.write(table));
+            contract.add(SectionReader.read(table), type);
         }
     }
 
     /** Puts the type off until the next round if it refers to one that is not generated yet. */
     private boolean defers(ModelReader reader, TypeElement type, boolean isLastRound) {
+        isIncomplete |= reader.isUnresolved() && isLastRound;
         boolean defers = reader.isUnresolved() && !isLastRound;
         if (defers) {
             deferred.add(type.getQualifiedName().toString());
@@ -262,9 +296,10 @@ public final class DoudouProcessor extends AbstractProcessor {
     }
 
     /** Assigns the saved field numbers; empty after reporting a conflict or an unreadable file. */
-    private Optional<Shapes> numbered(JavaName name, Shapes shapes, TypeElement type) {
+    private Optional<Shapes> numbered(
+            SectionReader.Described described, Shapes shapes, TypeElement type) throws IOException {
         try {
-            var numbered = new NumberLocks(processingEnv.getFiler()).number(name, shapes);
+            var numbered = contract.add(described, shapes, type);
             numbered.problems().forEach(problem -> report(problem, type));
             return Optional.of(numbered.shapes()).filter(_ -> numbered.problems().isEmpty());
         } catch (IllegalArgumentException invalidFile) {
@@ -277,7 +312,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         report(Diagnostic.Kind.ERROR, problem, service);
     }
 
-    private void report(Diagnostic.Kind kind, Problem problem, TypeElement service) {
+    private void report(Diagnostic.Kind kind, Problem problem, Element service) {
         var element = problem.origin() instanceof ElementOrigin at ? at.element() : service;
         var messager = processingEnv.getMessager();
         boolean isEclipse = processingEnv.getClass().getName().startsWith("org.eclipse.");

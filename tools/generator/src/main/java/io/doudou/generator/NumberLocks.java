@@ -2,7 +2,6 @@ package io.doudou.generator;
 
 import io.doudou.generator.model.JavaName;
 import io.doudou.generator.shape.NumberLock;
-import io.doudou.generator.shape.Shapes;
 
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -16,26 +15,17 @@ import javax.tools.StandardLocation;
  * interfaces of its package share. Both are resources in that package; builds copy them to the
  * class output folder before compiling.
  */
-final class NumberLocks {
+record NumberLocks(Filer filer, JavaName type) {
 
-    private final Filer filer;
-
-    NumberLocks(Filer filer) {
-        this.filer = filer;
+    NumberLock own() {
+        return load(type.simpleName());
     }
 
-    /**
-     * Assigns the saved field numbers. Without a field-number file, fields are numbered by
-     * position.
-     *
-     * @throws IllegalArgumentException if a field-number file cannot be read
-     */
-    NumberLock.Numbered number(JavaName type, Shapes shapes) {
-        var own = load(type, type.simpleName());
-        return own.number(shapes, load(type, NumberLock.SHARED));
+    NumberLock shared() {
+        return load(NumberLock.SHARED);
     }
 
-    private NumberLock load(JavaName type, String baseName) {
+    private NumberLock load(String baseName) {
         var name = baseName + NumberLock.SUFFIX;
         try {
             var file = filer.getResource(StandardLocation.CLASS_OUTPUT, type.packageName(), name);

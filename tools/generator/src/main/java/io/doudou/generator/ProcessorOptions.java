@@ -8,8 +8,11 @@ import io.doudou.release.StricterRule;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+
+import javax.tools.Diagnostic;
 
 /** The annotation processor options, such as {@code -Adoudou.case=snake}. */
 final class ProcessorOptions {
@@ -22,6 +25,7 @@ final class ProcessorOptions {
     static final String STRICT = "doudou.strict";
     static final String JSON = "doudou.json";
     static final String SERVICE_VERSION = "doudou.serviceVersion";
+    static final String CONTRACT = "doudou.contract";
 
     static final Set<String> NAMES =
             Set.of(
@@ -31,6 +35,7 @@ final class ProcessorOptions {
                     LONGS,
                     STRICT,
                     JSON,
+                    CONTRACT,
                     SERVICE_VERSION,
                     StricterRule.PROPERTY);
 
@@ -59,6 +64,24 @@ final class ProcessorOptions {
                 choice(given, JSON, Map.of("exact", false, "tolerant", true), "exact"),
                 version(given.getOrDefault(SERVICE_VERSION, Options.NONE.version())),
                 defaults(given.get(StricterRule.PROPERTY)));
+    }
+
+    /**
+     * How breaks of the contract are reported; empty if they are not. The variable lets the command
+     * line choose that in a build whose POM it does not control.
+     */
+    static Optional<Diagnostic.Kind> breaks(Map<String, String> given) {
+        return choice(
+                given,
+                CONTRACT,
+                Map.of(
+                        "error",
+                        Optional.of(Diagnostic.Kind.ERROR),
+                        "warn",
+                        Optional.of(Diagnostic.Kind.WARNING),
+                        "off",
+                        Optional.empty()),
+                System.getenv().getOrDefault("DOUDOU_CONTRACT", "error"));
     }
 
     private static ReleaseNumber defaults(@Nullable String given) {

@@ -5,11 +5,11 @@ import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.read.ServiceReader;
 import io.doudou.generator.read.TopicsReader;
-import io.doudou.generator.shape.Contract;
 import io.doudou.generator.shape.NumberLock;
 import io.doudou.generator.shape.NumberLock.Numbered;
 import io.doudou.generator.shape.PackageNumbers;
 import io.doudou.generator.shape.PackageNumbers.Numbers;
+import io.doudou.generator.shape.ProtoInterface;
 import io.doudou.generator.shape.Shapes;
 import io.doudou.generator.shape.ShapesReader;
 import io.doudou.generator.write.PackageFiles;
@@ -67,7 +67,8 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
     }
 
     /** The model of one interface, with its problems. */
-    private record InterfaceModel(Service service, Contract contract, List<Problem> problems) {
+    private record InterfaceModel(
+            Service service, ProtoInterface contract, List<Problem> problems) {
 
         String name() {
             return service.javaName().canonicalName();
@@ -133,7 +134,7 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
 
         private static InterfaceModel read(
                 Service service, Shapes shapes, NumberLock lock, List<Problem> errors) {
-            var contract = new Contract(service.javaName().simpleName(), shapes, lock);
+            var contract = new ProtoInterface(service.javaName().simpleName(), shapes, lock);
             return new InterfaceModel(service, contract, errors);
         }
 

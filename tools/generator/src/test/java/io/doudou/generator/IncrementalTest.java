@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.contract.Contract;
+import io.doudou.contract.Location;
+
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,7 +66,8 @@ class IncrementalTest {
                     "UserServiceShapes.java",
                     "UserService.openapi.json",
                     "UserService.openapi31.json",
-                    "UserService.endpoints.json");
+                    "UserService.endpoints.json",
+                    Contract.FOLDER + "shop.UserService");
 
     @TempDir private Path sources;
     @TempDir private Path output;
@@ -88,7 +92,7 @@ class IncrementalTest {
     void everyFileNamesTheOneInterfaceThatItCameFrom() throws IOException {
         var written = compile("UserService.java", "OrderService.java", "Person.java");
 
-        assertThat(written).hasSize(14);
+        assertThat(written).hasSize(16);
         written.forEach(
                 (file, origins) -> {
                     var owner =
@@ -184,7 +188,9 @@ class IncrementalTest {
         }
 
         private void recordOrigins(String file, FileObject... origins) {
-            if (file.endsWith(ProtoFiles.LOCK_SUFFIX) || file.endsWith(".examples.json")) {
+            if (file.endsWith(ProtoFiles.LOCK_SUFFIX)
+                    || file.endsWith(".examples.json")
+                    || file.equals(Contract.FILE)) {
                 return; // only read, never written
             }
             written.put(

@@ -11,15 +11,15 @@ import javax.tools.JavaFileObject;
  * Distinguishes types in this compilation from precompiled ones. Class files have no line numbers
  * to report and no comments, and have parameter names only with {@code -parameters}.
  */
-final class SourceFiles {
+public final class SourceFiles {
 
     private final Elements elements;
 
-    SourceFiles(Elements elements) {
+    public SourceFiles(Elements elements) {
         this.elements = elements;
     }
 
-    boolean contain(TypeElement type) {
+    public boolean contain(TypeElement type) {
         try {
             var file = elements.getFileObjectOf(type);
             return file != null && file.getKind() == JavaFileObject.Kind.SOURCE;

@@ -21,7 +21,7 @@ final class PackageNames {
     /** The assigned name of each owner. */
     private final Map<String, String> names = new HashMap<>();
 
-    PackageNames(List<Contract> contracts, NumberLock shared) {
+    PackageNames(List<ProtoInterface> contracts, NumberLock shared) {
         this.shared = shared;
         // Interfaces and messages share one namespace.
         contracts.forEach(each -> taken.put(each.name(), "interface " + each.name()));
@@ -34,7 +34,7 @@ final class PackageNames {
     }
 
     /** A message or an enum as one interface knows it. */
-    private record Use(Contract contract, String name, String fingerprint) {}
+    private record Use(ProtoInterface contract, String name, String fingerprint) {}
 
     /** The priority for keeping a name: lower if clients may have known it for longer. */
     private int priority(Use use) {
@@ -69,7 +69,7 @@ final class PackageNames {
     }
 
     /** The new names of those messages and enums of an interface that were renamed. */
-    Map<String, String> of(Contract contract) {
+    Map<String, String> of(ProtoInterface contract) {
         var different = new TreeMap<>(contract.lock().names());
         contract.fingerprints()
                 .forEach(

@@ -24,7 +24,7 @@ public final class PackageNumbers {
     private static final Pattern WORD = Pattern.compile("\\w+");
 
     private final Map<String, Map<String, Line>> lines = new TreeMap<>();
-    private final List<Contract> moved = new ArrayList<>();
+    private final List<ProtoInterface> moved = new ArrayList<>();
     private final Map<String, List<Problem>> problems = new LinkedHashMap<>();
 
     private PackageNumbers() {}
@@ -43,11 +43,11 @@ public final class PackageNumbers {
      *
      * @param shared the package's existing field-number file
      */
-    public static Numbers of(List<Contract> contracts, NumberLock shared) {
+    public static Numbers of(List<ProtoInterface> contracts, NumberLock shared) {
         return new PackageNumbers().number(contracts, shared);
     }
 
-    private Numbers number(List<Contract> contracts, NumberLock shared) {
+    private Numbers number(List<ProtoInterface> contracts, NumberLock shared) {
         var names = new PackageNames(contracts, shared);
         shared.lines().forEach((name, entries) -> lines.put(name, new HashMap<>(entries)));
         var sharedTypes = sharedTypes(contracts, names, shared);
@@ -67,7 +67,7 @@ public final class PackageNumbers {
 
     /** The types that several interfaces use, or once used. */
     private static Set<String> sharedTypes(
-            List<Contract> contracts, PackageNames names, NumberLock shared) {
+            List<ProtoInterface> contracts, PackageNames names, NumberLock shared) {
         var uses = new TreeMap<String, Integer>();
         for (var each : contracts) {
             var protoNames = names.of(each);
@@ -82,7 +82,8 @@ public final class PackageNumbers {
     }
 
     /** Moves the lines of shared types out of an interface's field-number file. */
-    private void move(Contract contract, Map<String, String> protoNames, Set<String> sharedTypes) {
+    private void move(
+            ProtoInterface contract, Map<String, String> protoNames, Set<String> sharedTypes) {
         var own = new TreeMap<>(contract.lock().lines());
         var used = contract.fingerprints().keySet();
         for (var message : contract.lock().lines().entrySet()) {
@@ -96,11 +97,12 @@ public final class PackageNumbers {
             }
         }
         moved.add(
-                new Contract(contract.name(), contract.shapes(), new NumberLock(own, protoNames)));
+                new ProtoInterface(
+                        contract.name(), contract.shapes(), new NumberLock(own, protoNames)));
     }
 
     private void move(
-            Contract contract, String message, Line line, Map<String, String> protoNames) {
+            ProtoInterface contract, String message, Line line, Map<String, String> protoNames) {
         var type = line.type();
         var named =
                 WORD.matcher(type)
@@ -124,7 +126,7 @@ public final class PackageNumbers {
     }
 
     private static String conflictMessage(
-            Contract contract, String message, Line line, Line other) {
+            ProtoInterface contract, String message, Line line, Line other) {
         return ("%s.%s is %s with number %d in the lock of %s, but another interface of the package"
                         + " says that %s is %s with number %d; delete the line that no client"
                         + " uses")

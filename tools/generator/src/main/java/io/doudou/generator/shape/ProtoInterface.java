@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
  *
  * @param name the simple name of the interface
  */
-public record Contract(String name, Shapes shapes, NumberLock lock) {
+public record ProtoInterface(String name, Shapes shapes, NumberLock lock) {
 
     /**
      * A fingerprint for each message and enum, ignoring protobuf's well-known types. Messages with

@@ -1,0 +1,60 @@
+package io.doudou.contract;
+
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * An operation or a type of a contract.
+ *
+ * @param name that of the Java method, the topic, the table or the Java type
+ * @param members sorted by number, so that two branches that each add one conflict
+ */
+public record Block(
+        Kind kind, String name, Map<Attribute, String> attributes, List<Member> members) {
+
+    private static final Comparator<Member> ORDER =
+            Comparator.comparing((Member each) -> each.kind() == Member.Kind.RETURNS)
+                    .thenComparingInt(Member::number)
+                    .thenComparing(Member::kind)
+                    .thenComparing(Member::name);
+
+    /** The first word of its line. */
+    public enum Kind {
+        METHOD,
+        TOPIC,
+        ROW,
+        RECORD,
+        ENUM,
+        SEALED
+    }
+
+    public Block {
+        attributes = Map.copyOf(attributes);
+        members = members.stream().sorted(ORDER).toList();
+    }
+
+    public boolean isType() {
+        return switch (kind) {
+            case METHOD, TOPIC, ROW -> false;
+            case RECORD, ENUM, SEALED -> true;
+        };
+    }
+
+    /** The value of an attribute; empty if it is absent. */
+    public String get(Attribute attribute) {
+        return attributes.getOrDefault(attribute, "");
+    }
+
+    /** The members that are not removed, by {@link Member#key}. */
+    Map<String, Member> present() {
+        var present = new LinkedHashMap<String, Member>();
+        for (var member : members) {
+            if (!member.has(Attribute.REMOVED)) {
+                present.put(member.key(), member);
+            }
+        }
+        return present;
+    }
+}

@@ -1,0 +1,177 @@
+package io.doudou.contract;
+
+import io.doudou.contract.Break.Direction;
+import io.doudou.contract.Matching.Operation;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+/**
+ * Finds the changes after which two versions do not understand each other. Both directions count,
+ * because old and new nodes run side by side, and a rollback reads what the new version wrote.
+ */
+public final class Comparison {
+
+    private static final List<Attribute> MUST_STAY =
+            List.of(
+                    Attribute.VERSION,
+                    Attribute.STATUS,
+                    Attribute.DISCRIMINATOR,
+                    Attribute.KEY,
+                    Attribute.ENCODING);
+
+    private final Contract before;
+    private final Contract after;
+    private final Matching matching;
+
+    /**
+     * By name and change, because a type that several interfaces use is in each of their sections.
+     */
+    private final Map<List<String>, Break> breaks = new LinkedHashMap<>();
+
+    private Comparison(Contract before, Contract after) {
+        this.before = before;
+        this.after = after;
+        this.matching = new Matching(before, after);
+    }
+
+    /** The breaks; none if the versions can be deployed and rolled back in any order. */
+    public static List<Break> between(Contract before, Contract after) {
+        return before.sections().equals(after.sections())
+                ? List.of()
+                : new Comparison(before, after).breaks();
+    }
+
+    private List<Break> breaks() {
+        matching.removed().forEach(this::removed);
+        var old = Matching.operations(before);
+        matching.added().forEach(each -> added(each, old));
+        for (var match : matching.matches()) {
+            compare(match);
+            new MemberComparison(match, matching, this::add).compare();
+        }
+        return List.copyOf(breaks.values());
+    }
+
+    private void add(Break found) {
+        breaks.merge(
+                List.of(found.name(), found.change()),
+                found,
+                (first, other) -> {
+                    var uses =
+                            Stream.concat(first.uses().stream(), other.uses().stream())
+                                    .distinct()
+                                    .toList();
+                    var direction =
+                            first.direction() == other.direction()
+                                    ? first.direction()
+                                    : Direction.BOTH;
+                    return new Break(
+                            first.name(),
+                            first.change(),
+                            first.remedy(),
+                            direction,
+                            uses,
+                            first.location());
+                });
+    }
+
+    private void removed(Operation old) {
+        var section = old.section();
+        boolean isWhole =
+                section.kind() == Section.Kind.SERVICE
+                        && after.section(section.javaName()).isEmpty();
+        var name = isWhole ? section.simpleName() : name(section, old.block());
+        var remedy =
+                isWhole
+                        ? Remedies.keepInterface(section)
+                        : Remedies.keepOperation(section, old.block());
+        add(
+                new Break(
+                        name,
+                        "was removed or renamed",
+                        remedy,
+                        Direction.BOTH,
+                        List.of(Use.of(section, old.block())),
+                        successor(section)));
+    }
+
+    /** Where the user most likely made the change that removed an operation of this section. */
+    private Location successor(Section old) {
+        boolean remains = after.section(old.javaName()).isPresent();
+        return matching.added().stream()
+                .filter(
+                        each ->
+                                remains
+                                        ? each.section().javaName().equals(old.javaName())
+                                        : each.section().kind() == old.kind())
+                .map(Operation::location)
+                .findFirst()
+                .orElse(remains ? new Location(old.javaName(), "", "") : Location.NONE);
+    }
+
+    private void added(Operation added, List<Operation> earlier) {
+        for (var old : earlier) {
+            if (old.section().name().equals(added.section().name())
+                    && RoutePatterns.captures(old.block(), added.block())) {
+                var change =
+                        "is new, and its requests also match " + old.block().get(Attribute.ROUTE);
+                add(
+                        new Break(
+                                name(added.section(), added.block()),
+                                change,
+                                "Choose a path that no older route matches",
+                                Direction.OLD_READERS,
+                                List.of(Use.of(old.section(), old.block())),
+                                added.location()));
+            }
+        }
+    }
+
+    private void compare(Match match) {
+        if (!match.before.isType() && !match.oldSection.name().equals(match.newSection.name())) {
+            add(
+                    new Break(
+                            match.oldSection.name(),
+                            "was renamed to " + match.newSection.name(),
+                            Remedies.keepName(match.oldSection),
+                            Direction.BOTH,
+                            match.uses(),
+                            new Location(match.newSection.javaName(), "", "")));
+        }
+        if (match.before.attributes().equals(match.after.attributes())) {
+            return;
+        }
+        if (!RoutePatterns.of(match.before).equals(RoutePatterns.of(match.after))
+                || RoutePatterns.movesVariable(match.before, match.after)) {
+            compare(match, Attribute.ROUTE);
+        }
+        if (!match.before.get(Attribute.PROCEDURE).isEmpty()) {
+            compare(match, Attribute.PROCEDURE);
+        }
+        MUST_STAY.forEach(attribute -> compare(match, attribute));
+    }
+
+    private void compare(Match match, Attribute attribute) {
+        var old = match.before.attributes();
+        if (!Objects.equals(old.get(attribute), match.after.attributes().get(attribute))) {
+            add(
+                    new Break(
+                            name(match.oldSection, match.before),
+                            attribute.change(old, match.after.attributes()),
+                            Remedies.keep(attribute, match.before.get(attribute)),
+                            Direction.BOTH,
+                            match.uses(),
+                            match.location("")));
+        }
+    }
+
+    private static String name(Section section, Block block) {
+        return block.kind() == Block.Kind.METHOD
+                ? section.simpleName() + "." + block.name()
+                : block.name();
+    }
+}

@@ -1,0 +1,91 @@
+package io.doudou.contract;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The routes, procedures, topics and tables of a module, with every value that they reach.
+ *
+ * @param sections sorted by Java name; none before the first release
+ * @param accepted a sentence for each break that was accepted, which only reviewers read
+ */
+public record Contract(List<Section> sections, List<String> accepted) {
+
+    /** The checked-in resource that lists what a module has released. */
+    public static final String FILE = "doudou.contract";
+
+    /** The folder of the class path in which the compiler writes each section, by its Java name. */
+    public static final String FOLDER = "META-INF/doudou/contracts/";
+
+    public static final Contract EMPTY = of(List.of());
+
+    public Contract {
+        sections = sections.stream().sorted(Comparator.comparing(Section::javaName)).toList();
+        accepted = List.copyOf(accepted);
+    }
+
+    public static Contract of(List<Section> sections) {
+        return new Contract(sections, List.of());
+    }
+
+    /**
+     * Reads the text of a file.
+     *
+     * @throws IllegalArgumentException if it is damaged; the message begins with the line
+     */
+    public static Contract parse(String text) {
+        return new ContractParser().parse(text);
+    }
+
+    /**
+     * Reads a file.
+     *
+     * @throws IllegalArgumentException if it is damaged; the message names the file and the line
+     */
+    public static Contract read(Path file) throws IOException {
+        try (var in = Files.newInputStream(file)) {
+            return parse(ContractParser.decode(in));
+        } catch (IllegalArgumentException damaged) {
+            throw new IllegalArgumentException(file + ", " + damaged.getMessage(), damaged);
+        }
+    }
+
+    /** The contract of the classes in a folder, or in the root of a jar. */
+    public static Contract compiled(Path classes) throws IOException {
+        if (!Files.isDirectory(classes.resolve(FOLDER))) {
+            return EMPTY;
+        }
+        var sections = new ArrayList<Section>();
+        try (var files = Files.newDirectoryStream(classes.resolve(FOLDER))) {
+            for (var file : files) {
+                // Some builds delete the class of a removed type, but not its resources.
+                if (hasClass(classes, String.valueOf(file.getFileName()))) {
+                    sections.addAll(read(file).sections());
+                }
+            }
+        }
+        return of(sections);
+    }
+
+    private static boolean hasClass(Path classes, String binaryName) {
+        return Files.exists(classes.resolve(binaryName.replace('.', '/') + ".class"));
+    }
+
+    public boolean isEmpty() {
+        return sections.isEmpty();
+    }
+
+    public Optional<Section> section(String javaName) {
+        return sections.stream().filter(each -> each.javaName().equals(javaName)).findFirst();
+    }
+
+    /** The text of the file. */
+    public String text() {
+        return ContractWriter.write(this);
+    }
+}

@@ -1,0 +1,115 @@
+package io.doudou.contract;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Gives members the protobuf numbers with which they were released. A new member gets a number that
+ * was never used, and so does one that protobuf now writes in another way.
+ */
+public final class FieldNumbers {
+
+    private final Match match;
+    private final List<Member> unclaimed;
+    private int highest;
+
+    private FieldNumbers(Match match) {
+        this.match = match;
+        this.unclaimed = new ArrayList<>(match.before.members());
+        this.highest = unclaimed.stream().mapToInt(Member::number).max().orElse(Member.NO_NUMBER);
+    }
+
+    /** The section with the released numbers and removed members. New types keep their numbers. */
+    public static Section assign(Contract released, Section section) {
+        var matches = new IdentityHashMap<Block, Match>();
+        for (var match :
+                new Matching(related(released, section), Contract.of(List.of(section))).matches()) {
+            matches.merge(
+                    match.after,
+                    match,
+                    (first, other) -> likeness(other) > likeness(first) ? other : first);
+        }
+        var blocks =
+                section.blocks().stream()
+                        .map(
+                                block ->
+                                        Optional.ofNullable(matches.get(block))
+                                                .or(() -> namesake(released, section, block))
+                                                .map(match -> new FieldNumbers(match).numbered())
+                                                .orElse(block))
+                        .toList();
+        return new Section(section.kind(), section.javaName(), section.name(), blocks);
+    }
+
+    /** The sections whose operations can match those of this one. */
+    private static Contract related(Contract released, Section section) {
+        return Contract.of(
+                released.sections().stream()
+                        .filter(
+                                each ->
+                                        each.name().equals(section.name())
+                                                || each.javaName().equals(section.javaName()))
+                        .toList());
+    }
+
+    private static int likeness(Match match) {
+        return (match.oldSection.javaName().equals(match.newSection.javaName()) ? 2 : 0)
+                + (match.before.name().equals(match.after.name()) ? 1 : 0);
+    }
+
+    /**
+     * A type at a new place keeps its numbers, because the {@code .proto} files of a package share
+     * it.
+     */
+    private static Optional<Match> namesake(Contract released, Section section, Block block) {
+        return released.sections().stream()
+                .filter(
+                        old ->
+                                old.kind() != Section.Kind.TABLE
+                                        && section.kind() != Section.Kind.TABLE)
+                .filter(old -> old.packageName().equals(section.packageName()))
+                .flatMap(
+                        old ->
+                                old.type(block.name()).stream()
+                                        .map(type -> new Match(old, type, section, block)))
+                .filter(match -> match.before.kind() == block.kind())
+                .max(Comparator.comparingInt(FieldNumbers::likeness));
+    }
+
+    private Block numbered() {
+        var block = match.after;
+        var members = new ArrayList<Member>();
+        block.present().values().forEach(member -> members.add(numbered(member)));
+        for (var old : unclaimed) {
+            // A .proto file reserves its own numbers.
+            if (old.kind().hasName() && !old.has(Attribute.FIXED)) {
+                members.add(Member.removed(old.kind(), old.name(), old.type(), old.number()));
+            }
+        }
+        return new Block(block.kind(), block.name(), block.attributes(), members);
+    }
+
+    private Member numbered(Member member) {
+        var old = unclaimed.stream().filter(each -> isContinuedBy(each, member)).findFirst();
+        old.ifPresent(unclaimed::remove);
+        if (member.number() == Member.NO_NUMBER
+                || member.has(Attribute.FIXED)
+                || highest == Member.NO_NUMBER) {
+            return member;
+        }
+        int number = old.map(Member::number).orElse(Member.NO_NUMBER);
+        return member.withNumber(number == Member.NO_NUMBER ? ++highest : number);
+    }
+
+    private boolean isContinuedBy(Member old, Member now) {
+        if (!old.name().equals(now.name()) && !old.key().equals(now.key())) {
+            return false;
+        }
+        return (old.has(Attribute.REMOVED) && old.type().equals(now.type()))
+                || TypeNames.inProtobuf(TypeNames.anonymous(old, match.oldSection))
+                        .equals(TypeNames.inProtobuf(TypeNames.anonymous(now, match.newSection)));
+    }
+}

@@ -1,0 +1,93 @@
+package io.doudou.contract;
+
+import java.util.Locale;
+import java.util.Map;
+
+/**
+ * One value of an operation or a type, or one constant or subtype.
+ *
+ * @param name the name on the wire; empty if its kind has none
+ * @param type such as {@code list<Order>}; a question mark allows null; empty for a constant
+ * @param number the number in protobuf, or {@link #NO_NUMBER}
+ */
+public record Member(
+        Kind kind, String name, String type, int number, Map<Attribute, String> attributes) {
+
+    public static final int NO_NUMBER = -1;
+
+    /** The type of a removed member of which only the number is known. */
+    public static final String UNKNOWN_TYPE = "unknown";
+
+    /** The first word of its line. */
+    public enum Kind {
+        PATH,
+        QUERY,
+        FORM,
+        HEADER,
+        COOKIE,
+        FILE,
+        /** A body beside other parameters, which has a name in the message of the procedure. */
+        BODY,
+        /** A body whose name is never sent. */
+        TAKES,
+        RETURNS,
+        /** The body of error responses. */
+        FAILS,
+        EVENT,
+        COLUMN,
+        FIELD,
+        CONSTANT,
+        SUBTYPE;
+
+        boolean hasName() {
+            return this != TAKES && this != RETURNS && this != FAILS && this != EVENT;
+        }
+
+        boolean isAlternative() {
+            return this == CONSTANT || this == SUBTYPE;
+        }
+    }
+
+    public Member {
+        attributes = Map.copyOf(attributes);
+    }
+
+    /** A line that only reserves a name and a number. */
+    public static Member removed(Kind kind, String name, String type, int number) {
+        return new Member(
+                kind,
+                name,
+                kind == Kind.CONSTANT ? "" : type,
+                number,
+                Map.of(Attribute.REMOVED, ""));
+    }
+
+    public boolean has(Attribute attribute) {
+        return attributes.containsKey(attribute);
+    }
+
+    /** The value of an attribute; empty if it is absent. */
+    public String get(Attribute attribute) {
+        return attributes.getOrDefault(attribute, "");
+    }
+
+    /** Identifies it within its block. Headers ignore case. */
+    String key() {
+        return kind + " " + (kind == Kind.HEADER ? name.toLowerCase(Locale.ROOT) : name);
+    }
+
+    /** Its name in messages. */
+    String label() {
+        return switch (kind) {
+            case TAKES -> "body";
+            case RETURNS -> "result";
+            case FAILS -> "errors";
+            case EVENT -> "event";
+            default -> name;
+        };
+    }
+
+    public Member withNumber(int other) {
+        return new Member(kind, name, type, other, attributes);
+    }
+}

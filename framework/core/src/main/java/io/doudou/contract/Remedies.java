@@ -1,0 +1,95 @@
+package io.doudou.contract;
+
+import java.util.Locale;
+
+/** The advice that avoids a break, with the Java text to paste. */
+final class Remedies {
+
+    private Remedies() {}
+
+    static String keepName(Member old) {
+        var name = Words.quoted(old.name());
+        var keep = "Keep the name on the wire with ";
+        return switch (old.kind()) {
+            case QUERY ->
+                    keep
+                            + "@Query(%s), or in a record with @JsonName(%s)"
+                                    .formatted(
+                                            name,
+                                            Words.quoted(
+                                                    old.name()
+                                                            .substring(
+                                                                    old.name().lastIndexOf('.')
+                                                                            + 1)));
+            case HEADER -> keep + "@Header(" + name + ")";
+            case COOKIE -> keep + "@Cookie(" + name + ")";
+            case COLUMN -> "Keep the name with @Column(name = " + name + ")";
+            case PATH ->
+                    "Keep the name if the method is called over gRPC or go-micro, which send it";
+            default -> keep + "@JsonName(" + name + ")";
+        };
+    }
+
+    static String keepName(Section old) {
+        var annotation = old.kind() == Section.Kind.TABLE ? "@Table(name = " : "@Service(";
+        return "Keep the name with " + annotation + Words.quoted(old.name()) + ")";
+    }
+
+    static String keepInterface(Section old) {
+        return keepName(old)
+                + "; if it has moved to another module, move its lines in "
+                + Contract.FILE
+                + " there";
+    }
+
+    static String keepOperation(Section section, Block old) {
+        return switch (section.kind()) {
+            case SERVICE ->
+                    "Keep the method until nothing calls it, or at least its route with "
+                            + routeAnnotation(old.get(Attribute.ROUTE));
+            case TOPICS -> "Keep a method with @Topic(" + Words.quoted(old.name()) + ")";
+            case TABLE -> keepName(section);
+        };
+    }
+
+    static String keepType(Member old) {
+        return switch (old.kind()) {
+            case TAKES, RETURNS, FAILS, BODY, PATH -> "Add a new method instead";
+            case EVENT -> "Add a new topic instead";
+            default -> "Keep it, and add an optional one with the new type beside it";
+        };
+    }
+
+    static String makeOptional(Member added) {
+        return added.kind() == Member.Kind.COLUMN
+                ? "Make it @Nullable, or give it a default with @Column(options = \"default ...\")"
+                : "Make it @Nullable or Optional, or give it a @Default(\"...\")";
+    }
+
+    static String keep(Attribute attribute, String old) {
+        if (old.isEmpty()) {
+            return "";
+        }
+        return switch (attribute) {
+            case ROUTE -> "Keep the route with " + routeAnnotation(old);
+            case PROCEDURE ->
+                    "If it is called over gRPC or go-micro, keep the method under its old name";
+            case DISCRIMINATOR -> "Keep it with @JsonName(" + Words.quoted(old) + ")";
+            case DEFAULT -> "Keep it with @Default(" + Words.quoted(old) + ")";
+            case STATUS -> "Keep it with @Status(" + old + ")";
+            default -> "";
+        };
+    }
+
+    /** {@code @Get("/users")} for {@code GET /users}. */
+    private static String routeAnnotation(String route) {
+        int space = route.indexOf(' ');
+        return space < 1
+                ? route
+                : "@%s%s(%s)"
+                        .formatted(
+                                route.charAt(0),
+                                route.substring(1, space).toLowerCase(Locale.ROOT),
+                                Words.quoted(route.substring(space + 1)));
+    }
+}

@@ -1,0 +1,306 @@
+package io.doudou.generator.contract;
+
+import io.doudou.contract.Attribute;
+import io.doudou.contract.Block;
+import io.doudou.contract.Location;
+import io.doudou.contract.Member;
+import io.doudou.contract.Section;
+import io.doudou.generator.model.BodyKind;
+import io.doudou.generator.model.Component;
+import io.doudou.generator.model.Declaration;
+import io.doudou.generator.model.Method;
+import io.doudou.generator.model.Origin;
+import io.doudou.generator.model.Parameter;
+import io.doudou.generator.model.Service;
+import io.doudou.generator.model.Success;
+import io.doudou.generator.model.Table;
+import io.doudou.generator.model.Topics;
+import io.doudou.generator.model.Type;
+import io.doudou.generator.model.TypeUse;
+import io.doudou.generator.model.Wire;
+import io.doudou.generator.shape.Procedures;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * Describes a service, topics or a table as a section of a contract. Its only numbers are those
+ * from {@code .proto} files.
+ */
+public final class SectionReader {
+
+    private static final int OK = 200;
+    private static final int CREATED = 201;
+    private static final Pattern SQL_DEFAULT = Pattern.compile("(?i)\\bdefault\\b");
+
+    private final Service service;
+    private final List<Block> blocks = new ArrayList<>();
+    private final Map<Location, Origin> origins = new HashMap<>();
+
+    private SectionReader(Service service) {
+        this.service = service;
+        service.declarations().forEach(each -> blocks.add(type(each)));
+    }
+
+    /** A section, the model that it comes from, and the source positions of its lines. */
+    public record Described(Section section, Service model, Map<Location, Origin> origins) {}
+
+    public static Described read(Service service) {
+        var reader = new SectionReader(service);
+        service.methods().forEach(reader::method);
+        return reader.described(Section.Kind.SERVICE, service.name());
+    }
+
+    public static Described read(Topics topics) {
+        var reader = new SectionReader(topics.contract());
+        topics.list().forEach(reader::topic);
+        return reader.described(Section.Kind.TOPICS, "");
+    }
+
+    public static Described read(Table table) {
+        var reader = new SectionReader(table.contract());
+        var columns = table.columns().stream().map(each -> reader.column(table, each)).toList();
+        reader.blocks.add(new Block(Block.Kind.ROW, table.name(), Map.of(), columns));
+        return reader.described(Section.Kind.TABLE, table.name());
+    }
+
+    private Described described(Section.Kind kind, String name) {
+        return new Described(
+                new Section(kind, service.javaName().canonicalName(), name, blocks),
+                service,
+                origins);
+    }
+
+    private void method(Method method) {
+        boolean isProcedure = Procedures.isProcedure(service, method);
+        var members = new ArrayList<Member>();
+        method.parameters().forEach(each -> addLeaves(method, each, false, members));
+        var result =
+                new Attributes()
+                        .add(Attribute.ENCODING, method.settings().mediaType())
+                        .add(Attribute.ENCODING, method.settings().xmlType());
+        members.add(unnamed(Member.Kind.RETURNS, method.result(), result));
+        service.settings()
+                .errors()
+                .ifPresent(
+                        errors ->
+                                members.add(
+                                        unnamed(
+                                                Member.Kind.FAILS,
+                                                TypeUse.of(errors.type()),
+                                                new Attributes())));
+        var attributes =
+                new Attributes()
+                        .add(Attribute.ROUTE, method.verb() + " " + method.path())
+                        .add(
+                                Attribute.PROCEDURE,
+                                isProcedure ? Procedures.endpoint(service, method) : "")
+                        .add(Attribute.STATUS, status(method.success()))
+                        .add(
+                                Attribute.ENCODING,
+                                method.consumes() == BodyKind.MULTIPART ? "multipart" : "");
+        service.settings()
+                .version()
+                .ifPresent(it -> attributes.add(Attribute.VERSION, it.header() + ":" + it.value()));
+        locate(method.name(), "", method.origin());
+        blocks.add(new Block(Block.Kind.METHOD, method.name(), attributes.map(), members));
+    }
+
+    private static String status(Success success) {
+        int status = success.form() == Success.Form.CREATED ? CREATED : success.status();
+        return status == 0 || status == OK ? "" : String.valueOf(status);
+    }
+
+    /** The components of an optional record in the query are optional, too. */
+    private void addLeaves(
+            Method method, Parameter parameter, boolean isOptional, List<Member> members) {
+        var use = parameter.use();
+        if (!parameter.components().isEmpty()) {
+            parameter
+                    .components()
+                    .forEach(
+                            each -> addLeaves(method, each, isOptional || use.nullable(), members));
+            return;
+        }
+        var kind = kind(method, parameter);
+        var name = kind == Member.Kind.TAKES ? "" : parameter.wireName();
+        var attributes =
+                ValueText.attributes(
+                        use,
+                        parameter.required() && !isOptional,
+                        parameter.hints(),
+                        parameter.wire());
+        attributes.add(
+                Attribute.LIMITS,
+                parameter.required() && isOptional ? "required-in-its-record" : "");
+        locate(method.name(), name, parameter.origin());
+        members.add(
+                new Member(
+                        kind,
+                        name,
+                        ValueText.type(use),
+                        number(parameter.wire()),
+                        attributes.map()));
+    }
+
+    private static Member.Kind kind(Method method, Parameter parameter) {
+        return switch (parameter.place()) {
+            case PATH -> Member.Kind.PATH;
+            case QUERY -> Member.Kind.QUERY;
+            case FORM -> Member.Kind.FORM;
+            case HEADER -> Member.Kind.HEADER;
+            case COOKIE -> Member.Kind.COOKIE;
+            case FILE -> Member.Kind.FILE;
+            case CONTENT -> Member.Kind.TAKES;
+            case BODY -> Procedures.hasOnlyBody(method) ? Member.Kind.TAKES : Member.Kind.BODY;
+        };
+    }
+
+    private void topic(Topics.Topic topic) {
+        var event = unnamed(Member.Kind.EVENT, topic.event().use(), new Attributes());
+        locate(topic.name(), "", topic.method().origin());
+        blocks.add(
+                new Block(
+                        Block.Kind.TOPIC,
+                        topic.name(),
+                        new Attributes().add(Attribute.KEY, key(topic)).map(),
+                        List.of(event)));
+    }
+
+    /** The key's name on the wire, if it is a component. */
+    private String key(Topics.Topic topic) {
+        return topic.event().use().type() instanceof Type.RecordRef event
+                ? service.record(event).components().stream()
+                        .filter(each -> each.name().equals(topic.key()))
+                        .map(Component::wireName)
+                        .findFirst()
+                        .orElse(topic.key())
+                : topic.key();
+    }
+
+    private Member column(Table table, Table.Column column) {
+        var sql = column.sql();
+        var size = column.size();
+        boolean isOptional =
+                column.is(Table.Trait.NULLABLE)
+                        || column.is(Table.Trait.GENERATED)
+                        || SQL_DEFAULT.matcher(sql.type() + " " + sql.options()).find();
+        var attributes =
+                new Attributes()
+                        .flag(Attribute.KEY, column.is(Table.Trait.KEY))
+                        .flag(Attribute.OPTIONAL, isOptional)
+                        .add(Attribute.ENCODING, sql.type())
+                        .add(
+                                Attribute.LIMITS,
+                                size.length() == 0 ? "" : "max-size:" + size.length())
+                        .add(
+                                Attribute.LIMITS,
+                                size.precision() == 0
+                                        ? ""
+                                        : "max-digits:" + (size.precision() - size.scale()))
+                        .add(
+                                Attribute.LIMITS,
+                                size.precision() + size.scale() == 0
+                                        ? ""
+                                        : "max-fraction:" + size.scale());
+        locate(table.name(), column.name(), column.origin());
+        return new Member(
+                Member.Kind.COLUMN,
+                column.name(),
+                ValueText.type(column.use()),
+                Member.NO_NUMBER,
+                attributes.map());
+    }
+
+    private Block type(Declaration declaration) {
+        return switch (declaration) {
+            case Declaration.RecordType record -> record(record);
+            case Declaration.EnumType type ->
+                    new Block(
+                            Block.Kind.ENUM,
+                            type.name(),
+                            Map.of(),
+                            type.constants().stream().map(SectionReader::constant).toList());
+            case Declaration.ChoiceType choice ->
+                    new Block(
+                            Block.Kind.SEALED,
+                            choice.name(),
+                            Map.of(Attribute.DISCRIMINATOR, choice.discriminator()),
+                            choice.variants().stream().map(SectionReader::subtype).toList());
+        };
+    }
+
+    private Block record(Declaration.RecordType record) {
+        var attributes =
+                new Attributes()
+                        .flag(Attribute.CLOSED, record.closed() || service.options().strict());
+        record.foreign()
+                .discriminators()
+                .forEach(
+                        each ->
+                                attributes.add(
+                                        Attribute.ENCODING, each.member() + ":" + each.values()));
+        var fields = record.components().stream().map(each -> field(record, each)).toList();
+        return new Block(Block.Kind.RECORD, record.name(), attributes.map(), fields);
+    }
+
+    private Member field(Declaration.RecordType record, Component component) {
+        var rules = record.foreign();
+        var attributes =
+                ValueText.attributes(
+                                component.use(),
+                                component.required(),
+                                component.hints(),
+                                component.wire())
+                        .add(
+                                Attribute.ENCODING,
+                                rules.readOnly().contains(component.name()) ? "read-only" : "")
+                        .add(
+                                Attribute.ENCODING,
+                                rules.writeOnly().contains(component.name()) ? "write-only" : "")
+                        .add(
+                                Attribute.ENCODING,
+                                rules.notSent().contains(component.name()) ? "not-sent" : "");
+        locate(record.name(), component.wireName(), component.origin());
+        return new Member(
+                Member.Kind.FIELD,
+                component.wireName(),
+                ValueText.type(component.use()),
+                number(component.wire()),
+                attributes.map());
+    }
+
+    private static Member constant(Declaration.Constant constant) {
+        var attributes = new Attributes().flag(Attribute.FIXED, constant.wire().isFromProto());
+        return new Member(
+                Member.Kind.CONSTANT,
+                constant.wireName(),
+                "",
+                number(constant.wire()),
+                attributes.map());
+    }
+
+    private static Member subtype(Declaration.Variant variant) {
+        return new Member(
+                Member.Kind.SUBTYPE,
+                variant.tag(),
+                variant.type().name(),
+                Member.NO_NUMBER,
+                Map.of());
+    }
+
+    private static Member unnamed(Member.Kind kind, TypeUse use, Attributes attributes) {
+        return new Member(kind, "", ValueText.type(use), Member.NO_NUMBER, attributes.map());
+    }
+
+    private static int number(Wire wire) {
+        return wire.isFromProto() && !wire.isOneof() ? wire.number() : Member.NO_NUMBER;
+    }
+
+    private void locate(String block, String member, Origin origin) {
+        origins.put(new Location(service.javaName().canonicalName(), block, member), origin);
+    }
+}

@@ -1,0 +1,287 @@
+package io.doudou.generator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.doudou.contract.Contract;
+import io.doudou.contract.Section;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The compiler compares the sources with the contract that was released. */
+class ContractTest {
+
+    private static final String IMPORTS =
+            "package shop; import io.doudou.service.*; import java.util.*; import"
+                + " jakarta.validation.constraints.*; ";
+
+    private static final String SERVICE =
+            """
+            @Service public interface Orders {
+              record Order(
+                  long cents,
+                  @Max(9) int count, State state) {}
+              enum State { NEW,
+                  PAID }
+              void postOrder(Order order);
+              @Get("/users/{name}") String user(String name,
+                  @Default("20") int size);
+            }
+            """;
+
+    private static final String TOPICS =
+            "public interface Events { @Topic(\"placed\") void placed(Orders.Order event); }";
+
+    @TempDir private Path module;
+    private Path output;
+
+    @BeforeEach
+    void writeSources() throws IOException {
+        Files.createDirectories(module.resolve("java/shop"));
+        Files.createDirectories(module.resolve("resources"));
+        write("Orders", SERVICE);
+        clean();
+    }
+
+    @Test
+    void aRenameIsRefusedOnceAtItsLineWithTheTextToPaste() throws IOException {
+        write("Events", TOPICS);
+        release();
+        write("Orders", SERVICE.replace("cents", "amount"));
+
+        assertThat(compile().problems())
+                .containsExactly(
+                        "Orders.java:3 Order.cents was renamed to amount; running callers and"
+                            + " waiting events still use the old form. Keep the name on the wire"
+                            + " with @JsonName(\"cents\"). To change it all the same, run: doudou"
+                            + " svc contract --accept Order.cents");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    int count   | long count           | 4 Order.count changed from int to long; old nodes
+                    @Max(9)     | @Max(5)              | 4 Order.count changed its limits from max:9 to max:5; the new
+                    long cents, | long cents, int fee, | 3 Order.fee is new and required
+                    long cents, | ''                   | 2 Order.cents was removed
+                    long cents  | OptionalLong cents   | 3 Order.cents may now be null
+                    PAID        | VOID, PAID           | 6 State.VOID is new
+                    int size    | int limit            | 9 user.size was renamed to limit
+                    "20"        | "50"                 | 9 user.size changed its default from 20 to 50
+                    postOrder   | postSale             | 7 Orders.postOrder was removed or renamed
+                    user(       | find(                | 8 Orders.user changed its procedure
+                    /users/     | /people/             | 8 Orders.user changed its route
+                    @Service    | @Service("sales")    | 1 orders was renamed to sales
+                    void post   | int getUsersCount(); void post | 7 Orders.getUsersCount is new, and its requests also match
+                    """)
+    void aBreakIsAnErrorAtItsLine(String old, String now, String error) throws IOException {
+        release();
+        write("Orders", SERVICE.replace(old, now));
+
+        assertThat(compile().errors())
+                .singleElement()
+                .asString()
+                .startsWith("Orders.java:" + error);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    long cents  | @JsonName("cents") long amount
+                    int size    | @Query("size") int limit
+                    \\bOrder\\b | Sale
+                    Order order | Order sale
+                    long cents  | Optional<String> note, @Default("1") int fee, long cents
+                    void post   | int getCount(); void post
+                    """)
+    void aHarmlessChangePassesWithoutAWord(String old, String now) throws IOException {
+        release();
+        write("Orders", SERVICE.replaceAll(old, now));
+
+        assertThat(compile().problems()).isEmpty();
+    }
+
+    @Test
+    void aNewComponentThatOldCallersWouldEraseIsRefused() throws IOException {
+        var service = SERVICE.replace("void post", "Order getOrder(); void post");
+        write("Orders", service);
+        release();
+        write("Orders", service.replace("long cents", "long cents, Optional<String> note"));
+
+        assertThat(compile().errors())
+                .singleElement()
+                .asString()
+                .contains("Order.note is new, and is erased", "postOrder");
+    }
+
+    @Test
+    void numbersFollowARenamedRecordAndAreNeverUsedAgain() throws IOException {
+        release();
+        write("Orders", SERVICE.replace("long cents,", "").replace("State state", "String state"));
+        release();
+        write(
+                "Orders",
+                SERVICE.replace("long cents", "OptionalInt fee")
+                        .replace("State state", "String state")
+                        .replaceAll("\\bOrder\\b", "Sale"));
+
+        assertThat(release())
+                .contains(
+                        "cents long #1 removed",
+                        "count int #2",
+                        "state State #3 removed",
+                        "state string #4",
+                        "fee int? #5");
+    }
+
+    @Test
+    void theFirstContractTakesOverTheFieldNumberFile() throws IOException {
+        var lock = Files.createDirectories(output.resolve("shop")).resolve("Orders.proto.lock");
+        Files.writeString(
+                lock,
+                "Order.count = 1 int32\nOrder.old = 2 string, removed\nOrder.cents = 7 int64\n");
+        var shapes = output.resolve("shop/OrdersShapes.java");
+
+        assertThat(release())
+                .contains(
+                        "count int #1",
+                        "old unknown #2 removed",
+                        "cents long #7",
+                        "state State #8");
+        assertThat(compile().problems()).isEmpty();
+        assertThat(output.resolve("shop/OrdersShapes.java")).hasSameTextualContentAs(shapes);
+    }
+
+    @Test
+    void twoBranchesThatEachAddAFieldConflict() throws Exception {
+        var base = Files.writeString(module.resolve("base"), release());
+        write("Orders", SERVICE.replace("long cents", "OptionalInt a, long cents"));
+        var theirs = Files.writeString(module.resolve("theirs"), release());
+        Files.writeString(file(), Files.readString(base));
+        write("Orders", SERVICE.replace("State state", "State state, OptionalInt z"));
+        release();
+
+        var git =
+                new ProcessBuilder(
+                        "git", "merge-file", file().toString(), base.toString(), theirs.toString());
+
+        assertThat(git.start().waitFor()).isOne();
+        assertThat(compile().errors())
+                .singleElement()
+                .asString()
+                .containsPattern("doudou.contract, line \\d+: a merge conflict");
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anIncrementalBuildKnowsTheTypesThatItLeavesAlone(Compilation.Compiler compiler)
+            throws IOException {
+        var events = write("Events", TOPICS);
+        release();
+        Files.delete(events);
+        write("News", TOPICS.replace("Events", "News"));
+        assertThat(compile().problems()).isEmpty();
+        var other = List.of(write("Other", "class Other {}"));
+
+        assertThat(Compilation.of(compiler, other, output).errors()).isEmpty();
+
+        Files.delete(output.resolve("shop/News.class"));
+        assertThat(Compilation.of(compiler, other, output).errors())
+                .singleElement()
+                .asString()
+                .contains("placed was removed", "@Topic(\"placed\")");
+    }
+
+    @Test
+    void theEclipseCompilerRefusesToo() throws IOException {
+        release();
+        var source = write("Orders", SERVICE.replace("cents", "amount"));
+
+        assertThat(Compilation.of(Compilation.Compiler.ECLIPSE, List.of(source), output).errors())
+                .singleElement()
+                .asString()
+                .contains("Orders.java:1", "@JsonName(\"cents\")");
+    }
+
+    static Stream<Path> samples() throws IOException {
+        return GoldenTest.cases().map(Path.of("src/test/resources/good")::resolve);
+    }
+
+    @ParameterizedTest
+    @MethodSource("samples")
+    void aFirstContractChangesNeitherTheGeneratedCodeNorItself(Path folder) throws IOException {
+        var before = generate(folder);
+        var sections = sections();
+        clean();
+        Files.writeString(output.resolve(Contract.FILE), sections.text());
+
+        assertThat(generate(folder)).isEqualTo(before);
+        assertThat(sections()).isEqualTo(sections);
+    }
+
+    private List<String> generate(Path folder) throws IOException {
+        var options = new ArrayList<>(List.of("-proc:only"));
+        if (Files.exists(folder.resolve("options"))) {
+            options.addAll(Files.readAllLines(folder.resolve("options")));
+        }
+        var compilation =
+                Compilation.of(
+                        Compilation.Compiler.JAVAC, folder, output, options.toArray(String[]::new));
+        assertThat(compilation.problems()).isEmpty();
+        var texts = new ArrayList<String>();
+        for (var file : compilation.generated()) {
+            texts.add(Files.readString(file));
+        }
+        return texts;
+    }
+
+    private Contract sections() throws IOException {
+        var sections = new ArrayList<Section>();
+        for (var file : Compilation.files(output, "")) {
+            if (output.resolve(Contract.FOLDER).equals(file.getParent())) {
+                sections.addAll(Contract.read(file).sections());
+            }
+        }
+        return Contract.of(sections);
+    }
+
+    private String release() throws IOException {
+        assertThat(compile("-Adoudou.contract=off", "-proc:only").problems()).isEmpty();
+        var text = sections().text();
+        Files.writeString(file(), text);
+        clean();
+        return text;
+    }
+
+    private Compilation compile(String... options) throws IOException {
+        return Compilation.of(Compilation.Compiler.JAVAC, module.resolve("java"), output, options);
+    }
+
+    private void clean() throws IOException {
+        output = Files.createTempDirectory(module, "classes");
+    }
+
+    private Path file() {
+        return module.resolve("resources").resolve(Contract.FILE);
+    }
+
+    private Path write(String name, String source) throws IOException {
+        return Files.writeString(module.resolve("java/shop/" + name + ".java"), IMPORTS + source);
+    }
+}
