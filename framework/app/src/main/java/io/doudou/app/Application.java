@@ -692,7 +692,9 @@ public final class Application implements AutoCloseable, ServiceClients {
 
         @Override
         public List<StoredQueue> storedQueues() {
-            return resources.storedQueues();
+            var all = new ArrayList<>(resources.storedQueues());
+            all.addAll(connections.broker().abandonedQueues());
+            return all;
         }
 
         @Override

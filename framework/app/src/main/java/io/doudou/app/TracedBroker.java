@@ -5,6 +5,7 @@ import io.doudou.broker.DirectDelivery;
 import io.doudou.broker.Message;
 import io.doudou.broker.PublisherAware;
 import io.doudou.broker.Receiver;
+import io.doudou.broker.StoredQueue;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.Terms;
 import io.doudou.http.NodeRecorder;
@@ -105,6 +106,11 @@ record TracedBroker(Tracing tracing, String name, Broker broker) implements Brok
                     new Tracing.Published(owner.name, member.topic()),
                     () -> direct.deliver(member, message, progress));
         }
+    }
+
+    @Override
+    public List<StoredQueue> abandonedQueues() {
+        return broker.abandonedQueues();
     }
 
     @Override

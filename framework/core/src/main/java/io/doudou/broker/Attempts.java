@@ -31,6 +31,7 @@ final class Attempts {
     private final Receiver receiver;
     private final Duration timeLimit;
     private final RetryPolicy policy;
+    private final NewerEvents newer;
     private final FailureLog log;
     private final Ticker ticker;
     private final Worker watchdog;
@@ -62,12 +63,14 @@ final class Attempts {
             Receiver receiver,
             Duration timeLimit,
             RetryPolicy policy,
+            NewerEvents newer,
             FailureLog log,
             Ticker ticker) {
         this.topic = topic;
         this.receiver = receiver;
         this.timeLimit = timeLimit;
         this.policy = policy;
+        this.newer = newer;
         this.log = log;
         this.ticker = ticker;
         this.watchdog = new Workers(ticker).create("time-limits-" + topic, this::enforceTimeLimit);
@@ -87,6 +90,9 @@ final class Attempts {
                 log.moved();
                 return end;
             }
+            if (newer.concerns(failure)) {
+                return leave((Failed) end);
+            }
             hasSeenOutage |= Outages.isOutage(failure);
             if (!policy.retries(attempt, failure, beginNanos, hasSeenOutage)) {
                 log.failedFinally();
@@ -94,6 +100,23 @@ final class Attempts {
             }
             log.retrying(attempt, failure);
             if (!pause(policy.backoff(attempt))) {
+                log.moved();
+                return Plain.RETURNED;
+            }
+        }
+    }
+
+    /** Leaves an event to newer members. Reading it again would not help, so this only waits. */
+    private End leave(Failed failed) {
+        var beginNanos = ticker.nanos();
+        for (int round = 1; ; round++) {
+            var next = newer.next(failed.last().message(), round, beginNanos);
+            if (next == Dispatcher.Unreadable.GIVE_UP) {
+                log.failedFinally();
+                return failed;
+            }
+            log.leaving(failed.failure());
+            if (next == Dispatcher.Unreadable.RETURN || !pause(NewerEvents.PAUSE)) {
                 log.moved();
                 return Plain.RETURNED;
             }
@@ -120,6 +143,13 @@ final class Attempts {
     private Verdict judge(Failed failed, Progress progress, long beginNanos) {
         var attempt = failed.last().attempt();
         var failure = failed.failure();
+        if (newer.concerns(failure)
+                && (newer.waitsOutOutage(progress) || newer.isPatient(attempt, beginNanos))) {
+            log.leaving(failure);
+            log.moved();
+            var spent = NewerEvents.PAUSE.plusNanos(ticker.nanos() - beginNanos);
+            return new Retry(Retry.LEFT + failure, NewerEvents.PAUSE, spent, progress.isOutage());
+        }
         var isOutage = progress.isOutage() || Outages.isOutage(failure);
         if (!policy.retries(attempt, failure, beginNanos, isOutage)) {
             log.failedFinally();

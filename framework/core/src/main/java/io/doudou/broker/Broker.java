@@ -1,6 +1,7 @@
 package io.doudou.broker;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
 
@@ -77,6 +78,15 @@ public interface Broker extends AutoCloseable {
      */
     default Optional<DirectDelivery> direct() {
         return Optional.empty();
+    }
+
+    /**
+     * The queues in which messages wait although no process serves them, as after a rename. Does
+     * not block; none by default. A decorator passes them on.
+     */
+    @Experimental
+    default List<StoredQueue> abandonedQueues() {
+        return List.of();
     }
 
     /** The status of its background work; none by default. */

@@ -59,7 +59,14 @@ public final class Courier implements AutoCloseable {
         this.log = new FailureLog(topic, terms, office.ticker());
         var policy = new RetryPolicy(terms, office.ticker(), office.random());
         this.attempts =
-                new Attempts(topic, receiver, terms.timeLimit(), policy, log, office.ticker());
+                new Attempts(
+                        topic,
+                        receiver,
+                        terms.timeLimit(),
+                        policy,
+                        new NewerEvents(terms, Dispatcher.Unreadable.GIVE_UP, office.ticker()),
+                        log,
+                        office.ticker());
     }
 
     /** Delivers a message; blocks until the result is known. */

@@ -1,5 +1,6 @@
 package io.doudou.broker;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 
 import java.time.Duration;
@@ -60,7 +61,17 @@ public interface DirectDelivery {
      * @param isOutage whether any of the failures was that of a dependency
      */
     record Retry(String reason, Duration pause, Duration spent, boolean isOutage)
-            implements Verdict {}
+            implements Verdict {
+
+        /** Begins the reason, so that senders of earlier releases see an ordinary retry. */
+        static final String LEFT = "left to a newer member: ";
+
+        /** Whether this member cannot read the message, but a newer one may. */
+        @Experimental
+        public boolean isLeftToOthers() {
+            return reason.startsWith(LEFT);
+        }
+    }
 
     /** The last attempt failed. */
     record GivenUp(String reason) implements Verdict {}

@@ -1,5 +1,6 @@
 package io.doudou.broker;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.fault.Cancelled;
 import io.doudou.time.Ticker;
@@ -7,6 +8,7 @@ import io.doudou.time.Ticker;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Delivers the messages of one subscription by its {@link SubscriptionOptions}, for broker
@@ -31,6 +33,7 @@ public final class Dispatcher implements AutoCloseable {
     private final FailureLog log;
     private final AttemptPool pool;
     private final KeyLanes lanes;
+    private final NewerEvents newer;
     private final DeadLetterWriter writer;
     private final DeadLetters deadLetters;
 
@@ -45,6 +48,23 @@ public final class Dispatcher implements AutoCloseable {
          * acknowledge it; deliver it again after a pause.
          */
         STUCK
+    }
+
+    /** What a member of a queue does with an event that only a newer member may be able to read. */
+    @Experimental
+    public enum Unreadable {
+        /** It keeps the event for up to a minute, and hands it back if it is closed meanwhile. */
+        HOLD,
+
+        /**
+         * The result is {@link Result#RETURNED}, and the broker offers the event to other members.
+         * For a message with an offset this ends after a minute; for others, the broker must end
+         * it.
+         */
+        RETURN,
+
+        /** The event is a dead letter. */
+        GIVE_UP
     }
 
     /**
@@ -62,6 +82,9 @@ public final class Dispatcher implements AutoCloseable {
         var clock = office.ticker();
         var failures = new FailureLog(topic, options, clock);
         var policy = new RetryPolicy(options, clock, office.random());
+        var usual = store instanceof MemoryDeadLetters ? Unreadable.GIVE_UP : Unreadable.HOLD;
+        var newerEvents = new NewerEvents(options, usual, clock);
+        this.newer = newerEvents;
         this.topic = topic;
         this.options = options;
         this.ticker = clock;
@@ -75,6 +98,7 @@ public final class Dispatcher implements AutoCloseable {
                                         receiver,
                                         options.timeLimit(),
                                         policy,
+                                        newerEvents,
                                         failures,
                                         clock));
         this.lanes = new KeyLanes(topic, options, this::deliver);
@@ -95,6 +119,15 @@ public final class Dispatcher implements AutoCloseable {
             Terms options,
             DeadLetterStore store) {
         this(office, topic, receiver, (SubscriptionOptions) options, store);
+    }
+
+    /**
+     * Chooses what happens to an event with an unknown constant or subtype. By default it is held,
+     * unless the dead letters are in memory: such a broker would lose it with the member.
+     */
+    @Experimental
+    public void whenUnreadable(Function<Message, Unreadable> choice) {
+        newer.chooseBy(choice);
     }
 
     /**

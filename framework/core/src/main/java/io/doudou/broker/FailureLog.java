@@ -71,6 +71,19 @@ final class FailureLog {
         }
     }
 
+    /** Records that an event is left to newer members of the queue. */
+    synchronized void leaving(Throwable failure) {
+        retrying = continued(retrying, DirectDelivery.Retry.LEFT + failure);
+        if (attempts.countAndIsDue()) {
+            LOG.log(
+                    Level.WARNING,
+                    "a message of {0} is left to newer members for up to a minute{1}: {2}",
+                    subject,
+                    attempts.others(),
+                    failure.getMessage());
+        }
+    }
+
     /** Records the failure of a last attempt, which the line about its dead letter reports. */
     synchronized void failedFinally() {
         attempts.total++;

@@ -122,7 +122,9 @@ public final class Listeners {
         @Nullable T event =
                 JsonReader.read(EventBodies.json(delivery, shapes), "event", codec, problems);
         if (problems.count() > 0 || event == null) {
-            throw new Malformed(delivery.topic() + ": the event is invalid: " + summary(problems));
+            throw new Malformed(
+                    delivery.topic() + ": the event is invalid: " + summary(problems),
+                    NewerEvents.cause(problems.list()));
         }
         return event;
     }

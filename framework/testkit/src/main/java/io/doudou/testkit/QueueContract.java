@@ -9,10 +9,13 @@ import io.doudou.api.Spi;
 import io.doudou.broker.Broker;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.DeadLetters;
+import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.SubscriptionOptions;
+import io.doudou.codec.JsonCodec;
+import io.doudou.codec.Scalar;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Unreachable;
 
@@ -23,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 
+import java.time.DayOfWeek;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -173,6 +177,34 @@ public abstract class QueueContract {
                     var second = subscribe(BILLING, _ -> {});
                     assertThat(awaitDeadLetters(second, 1)).map(Message::text).containsExactly("1");
                 });
+    }
+
+    @TestFactory
+    Stream<DynamicTest> anEventWithANewConstantWaitsForTheMemberThatReplacesAnOldOne() {
+        return OptionalTest.of(
+                keeps(Promise.STORAGE),
+                "keeps " + Promise.STORAGE,
+                () -> {
+                    var queue = SubscriptionOptions.queue("billing");
+                    var handled = new CopyOnWriteArrayList<String>();
+                    try (var old = subscribe(queue, readerOfDays())) {
+                        open().publish("orders", Message.of("\"HOLIDAY\""));
+                        eventually(() -> old.status().failedAttempts() > 0);
+                    }
+
+                    var newer = subscribe(queue, each -> handled.add(each.message().text()));
+
+                    eventually(() -> handled.contains("\"HOLIDAY\""));
+                    assertThat(deadLetters(newer).count()).isZero();
+                });
+    }
+
+    private static Receiver readerOfDays() {
+        JsonCodec<DayOfWeek> codec =
+                JsonCodec.of(
+                        in -> in.scalar(Scalar.ofEnum(DayOfWeek.class)),
+                        (out, day) -> out.value(day.name()));
+        return Listeners.none().json("orders", codec, _ -> {}).list().getFirst().receiver();
     }
 
     @Test

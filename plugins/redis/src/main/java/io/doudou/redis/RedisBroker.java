@@ -1,10 +1,12 @@
 package io.doudou.redis;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Courier;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
+import io.doudou.broker.StoredQueue;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.Subscriptions;
 import io.doudou.broker.Terms;
@@ -52,6 +54,7 @@ public final class RedisBroker implements Broker {
     private final Duration takeover;
     private final Workers workers;
     private final SubscriptionUpkeep upkeep;
+    private final AbandonedQueues abandoned;
     private final Publishing publishing;
     private final Courier.Office office;
     private final Subscriptions<RedisSubscription> subscriptions = new Subscriptions<>();
@@ -73,6 +76,7 @@ public final class RedisBroker implements Broker {
         this.workers = new Workers(ticker);
         this.office = new Courier.Office(this::publishNow, ticker, random);
         this.upkeep = new SubscriptionUpkeep(subscriptions.open(), takeover, ticker, workers);
+        this.abandoned = new AbandonedQueues(redis, this::stream, takeover, ticker, workers);
     }
 
     private static Map<String, String> foreignKeys(String pairs) {
@@ -107,6 +111,12 @@ public final class RedisBroker implements Broker {
     @Override
     public boolean keepsMessages() {
         return true;
+    }
+
+    @Experimental
+    @Override
+    public List<StoredQueue> abandonedQueues() {
+        return abandoned.list();
     }
 
     @Override
@@ -175,6 +185,7 @@ public final class RedisBroker implements Broker {
         subscriptions.add(subscription);
         subscription.start();
         upkeep.start();
+        options.queue().ifPresent(queue -> abandoned.watch(topic, queue));
         return subscription;
     }
 

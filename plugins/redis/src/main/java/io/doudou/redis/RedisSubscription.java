@@ -47,6 +47,9 @@ final class RedisSubscription implements Subscription {
     /** The pause before a message whose dead letter was refused is delivered again. */
     private static final Duration STUCK_PAUSE = Duration.ofSeconds(1);
 
+    /** Longer than other members take to look for entries that were handed over. */
+    private static final Duration HANDOVER_PAUSE = Duration.ofSeconds(3);
+
     /** How long closing waits after the receiver has been interrupted. */
     private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -66,6 +69,7 @@ final class RedisSubscription implements Subscription {
     private final GroupReader reader;
     private final Worker worker;
     private final Reception reception;
+    private final AtomicBoolean hasUnreadable = new AtomicBoolean();
     private final AtomicBoolean closing = new AtomicBoolean();
     private volatile @Nullable Connection open;
     private volatile long connectionId = NO_ID;
@@ -96,6 +100,11 @@ final class RedisSubscription implements Subscription {
                         .create("redis-subscription-" + topic, this::work)
                         .atEnd(this::end);
         this.reception = new Reception(topic, worker, ticker);
+        dispatcher.whenUnreadable(
+                _ -> {
+                    hasUnreadable.set(true);
+                    return Dispatcher.Unreadable.RETURN;
+                });
     }
 
     @Override
@@ -229,14 +238,25 @@ final class RedisSubscription implements Subscription {
             reader.step(connection, reception.isAway() ? Duration.ZERO : BLOCK_TIMEOUT);
             reception.recovered();
             if (held.hasReturned() && !closing.get()) {
-                broker.ticker().sleep(STUCK_PAUSE);
-                delivery.rewind();
+                afterReturn();
             }
         }
         var hasMore = options.queue().isEmpty();
         while (hasMore && !held.hasReturned()) {
             hasMore = reader.step(connection, Duration.ZERO);
         }
+    }
+
+    /** Later entries go with one that is left to newer members, which keeps their order. */
+    private void afterReturn() throws InterruptedException {
+        delivery.rewind();
+        var isLeft = hasUnreadable.getAndSet(false);
+        if (isLeft) {
+            held.dropWaiting();
+            delivery.acknowledge();
+            var _ = stream.pending(member).handOver();
+        }
+        broker.ticker().sleep(isLeft ? HANDOVER_PAUSE : STUCK_PAUSE);
     }
 
     private void end() {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Broker;
 import io.doudou.broker.Delivery;
+import io.doudou.broker.DirectDelivery;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
 import io.doudou.broker.Publisher;
@@ -21,6 +22,7 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Random;
@@ -111,6 +113,21 @@ class TopicsTest {
         assertThat(dead.take().message().header("Dead-Reason").orElseThrow())
                 .contains("event.id must be");
         assertThat(received).isEmpty();
+    }
+
+    @Test
+    void anEventOfAnUnknownSubtypeIsLeftToNewerMembersButAnInvalidOneIsNot() throws Exception {
+        listen();
+
+        assertThat(attempt("orders.ended", "{\"type\":\"Stolen\"}"))
+                .matches(it -> it instanceof DirectDelivery.Retry retry && retry.isLeftToOthers());
+        assertThat(attempt("orders", "{\"id\":-1}")).isInstanceOf(DirectDelivery.GivenUp.class);
+    }
+
+    private DirectDelivery.Verdict attempt(String topic, String json) {
+        var direct = broker.direct().orElseThrow();
+        var first = new DirectDelivery.Progress("1", 0, Duration.ZERO, false, false);
+        return direct.deliver(direct.members(topic).getFirst(), Message.of(json), first);
     }
 
     private void listen() throws Exception {

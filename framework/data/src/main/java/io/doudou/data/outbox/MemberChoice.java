@@ -86,7 +86,11 @@ final class MemberChoice {
             untried.remove(member);
             var isSilent = false;
             try {
-                return direct.deliver(member, message, progress);
+                var verdict = direct.deliver(member, message, progress);
+                if (untried.isEmpty()
+                        || !(verdict instanceof Retry retry && retry.isLeftToOthers())) {
+                    return verdict;
+                }
             } catch (Unreachable | Unknown failure) {
                 isSilent = true;
                 if (untried.isEmpty() || failure instanceof Unknown) {

@@ -1,6 +1,8 @@
 package io.doudou.data.outbox;
 
 import io.doudou.broker.DirectDelivery.Handled;
+import io.doudou.broker.DirectDelivery.Retry;
+import io.doudou.broker.DirectDelivery.Verdict;
 import io.doudou.fault.Unknown;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
@@ -39,6 +41,9 @@ final class QueueWorker {
     /** The pause while no member takes events. */
     private static final Duration ABSENCE_PAUSE = Duration.ofMillis(500);
 
+    /** How long an event that the members here cannot read is left to other processes. */
+    private static final Duration LEFT_PAUSE = POLL_INTERVAL.plusSeconds(2);
+
     private static final Duration REPAIR_INTERVAL = Duration.ofMinutes(1);
     private static final Duration CLOSE_WAIT = Duration.ofSeconds(2);
 
@@ -59,6 +64,7 @@ final class QueueWorker {
     private volatile boolean isCancelled;
 
     // Used by the loop only.
+    private final Map<Long, Instant> leftUntil = new HashMap<>();
     private Instant renewAt = Instant.MIN;
     private Instant repairAt = Instant.MIN;
     private Instant pausedUntil = Instant.MIN;
@@ -108,6 +114,7 @@ final class QueueWorker {
         if (over.values().stream().anyMatch(QueueWorker::isAbsence)) {
             pausedUntil = now.plus(ABSENCE_PAUSE);
         }
+        noteLeft(over, now);
         int capacity = isClosing || now.isBefore(pausedUntil) ? 0 : capacity();
         var claim = capacity == 0 && running.isEmpty() ? Claim.NONE : change(over, capacity, now);
         running.keySet().removeAll(over.keySet());
@@ -118,6 +125,29 @@ final class QueueWorker {
         }
         var poll = now.plus(capacity == 0 ? ABSENCE_PAUSE : POLL_INTERVAL);
         return Duration.between(now, claim.nextDue().filter(poll::isAfter).orElse(poll));
+    }
+
+    private void noteLeft(Map<PendingDelivery, Ending> over, Instant now) {
+        leftUntil.values().removeIf(now::isAfter);
+        over.forEach(
+                (delivery, ending) -> {
+                    if (isLeft(ending) && leftUntil.size() < RUNNING_MAX) {
+                        leftUntil.put(delivery.id(), now.plus(LEFT_PAUSE));
+                    }
+                });
+    }
+
+    private static boolean isLeft(Ending ending) {
+        return ending instanceof Ending.Judged(Retry retry) && retry.isLeftToOthers();
+    }
+
+    /** The time for which this process stays away from an event counts as its waiting. */
+    private static Verdict withLeftPause(Verdict verdict) {
+        if (verdict instanceof Retry retry && retry.isLeftToOthers()) {
+            var spent = retry.spent().minus(retry.pause()).plus(LEFT_PAUSE);
+            return new Retry(retry.reason(), retry.pause(), spent, retry.isOutage());
+        }
+        return verdict;
     }
 
     private static boolean isAbsence(Ending ending) {
@@ -163,7 +193,8 @@ final class QueueWorker {
             return Claim.NONE;
         }
         var claimed = new ArrayList<PendingDelivery>();
-        var due = table.due(room, now);
+        var all = table.due(room + leftUntil.size(), now);
+        var due = all.stream().filter(it -> !leftUntil.containsKey(it.id())).limit(room).toList();
         for (var delivery : due) {
             if (delivery.unanswered() >= UNANSWERED_MAX) {
                 buryCrashing(delivery);
@@ -180,6 +211,9 @@ final class QueueWorker {
         if (due.isEmpty() && !now.isBefore(repairAt)) {
             repairAt = now.plus(REPAIR_INTERVAL);
             table.repair();
+        }
+        if (due.size() < all.size()) {
+            return new Claim(claimed, Optional.of(now.plus(ABSENCE_PAUSE)));
         }
         return new Claim(claimed, claimed.size() < room ? table.nextDue() : Optional.empty());
     }
@@ -214,7 +248,7 @@ final class QueueWorker {
             var verdict = members.send(delivery.message(), delivery.token(), delivery.progress());
             return isCancelled && !(verdict instanceof Handled)
                     ? new Ending.Cancelled()
-                    : new Ending.Judged(verdict);
+                    : new Ending.Judged(withLeftPause(verdict));
         } catch (Throwable failure) {
             // Errors too: the event is still stored, and the next one may succeed.
             if (isCancelled) {

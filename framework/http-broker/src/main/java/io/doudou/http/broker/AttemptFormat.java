@@ -19,6 +19,9 @@ final class AttemptFormat {
     /** Its value is {@code id,failed,spent,isOutage,isReplay}. */
     static final String PARAMETER = "attempt";
 
+    /** A parameter which says that after a 503 the publisher has another member to try. */
+    static final String OTHERS = "others";
+
     /** The status of an attempt that has failed or is running; the body says which. */
     static final int STATUS = 409;
 

@@ -96,7 +96,8 @@ public final class Deliveries implements RequestProtocols {
         var original = Form.withoutTopic(message);
         var attempt = parameter(query, AttemptFormat.PARAMETER);
         if (attempt.isEmpty()) {
-            return response(id, endpoint.deliver(original));
+            var hasOthers = parameter(query, AttemptFormat.OTHERS).isPresent();
+            return response(id, endpoint.deliver(original, hasOthers));
         }
         var progress = AttemptFormat.progress(attempt.get());
         return progress.isEmpty()
@@ -111,6 +112,7 @@ public final class Deliveries implements RequestProtocols {
                     failed(500, "the message failed its last attempt and is a dead letter");
             case Receipt.Plain.GONE -> dropped(404, id, "there is no subscriber " + id);
             case Receipt.Plain.BUSY -> dropped(503, id, "too many messages wait for " + id);
+            case Receipt.Plain.LEFT -> failed(503, "the message is left to a newer member");
             case Receipt.Plain.RUNNING -> text(AttemptFormat.STATUS, AttemptFormat.RUNNING);
             case Receipt.Failing(var reason) -> text(504, AttemptFormat.FAILING + reason);
             case Receipt.Failed(var verdict) ->

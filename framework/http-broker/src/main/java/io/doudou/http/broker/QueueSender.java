@@ -99,17 +99,18 @@ final class QueueSender {
         failure = null;
         var first = random.nextInt(remaining.size());
         for (int i = 0; i < remaining.size(); i++) {
-            if (isAccepted(remaining.get((first + i) % remaining.size()))) {
+            if (isAccepted(
+                    remaining.get((first + i) % remaining.size()), i + 1 < remaining.size())) {
                 return true;
             }
         }
         return false;
     }
 
-    private boolean isAccepted(Subscriber member) {
+    private boolean isAccepted(Subscriber member, boolean hasOthers) {
         PostedMessage.Reply reply;
         try {
-            reply = posted.sendTo(member, "");
+            reply = posted.sendTo(member, hasOthers ? "&" + AttemptFormat.OTHERS + "=true" : "");
             if (!reply.text().startsWith(AttemptFormat.FAILING)) {
                 return isAccepted(member, reply.status());
             }

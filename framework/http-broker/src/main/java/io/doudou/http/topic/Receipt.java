@@ -12,6 +12,8 @@ public sealed interface Receipt {
         GIVEN_UP,
         GONE,
         BUSY,
+        /** Only a newer member may be able to read the message. */
+        LEFT,
         /** A single attempt has not ended yet; its sender asks again. */
         RUNNING
     }

@@ -68,6 +68,7 @@ public final class SubscriberEndpoint {
         this.turns = new Turns(topic, options);
         this.announcements = announcements;
         this.dispatcher = new Dispatcher(office, topic, this::receive, options, store);
+        dispatcher.whenUnreadable(this::unreadable);
     }
 
     public String topic() {
@@ -98,9 +99,11 @@ public final class SubscriberEndpoint {
     /**
      * Delivers a message with retries. Blocks until the result is known, or until failures have
      * delayed it for some seconds; then the delivery continues, as it does after an interrupt.
+     *
+     * @param hasOthers whether the publisher can still try another member
      */
-    public Receipt deliver(Message message) throws InterruptedException {
-        var post = new Post(message);
+    public Receipt deliver(Message message, boolean hasOthers) throws InterruptedException {
+        var post = new Post(message, hasOthers);
         var delivery = new FutureTask<>(post::deliver);
         if (!turns.offer(message.key(), delivery)) {
             return Plain.BUSY;
@@ -183,6 +186,16 @@ public final class SubscriberEndpoint {
         }
     }
 
+    /** Only a publisher that still waits can take a message to another member. */
+    private Dispatcher.Unreadable unreadable(Message message) {
+        var post = running.get(message);
+        if (post == null || !post.hasOthers || !post.isAwaited) {
+            return Dispatcher.Unreadable.GIVE_UP;
+        }
+        post.isLeft = true;
+        return Dispatcher.Unreadable.RETURN;
+    }
+
     public void close() {
         dispatcher.close();
     }
@@ -191,13 +204,16 @@ public final class SubscriberEndpoint {
     private final class Post {
 
         private final Message message;
+        private final boolean hasOthers;
+        private volatile boolean isLeft;
         private volatile boolean hasBegun;
         private volatile boolean isAwaited = true;
 
         /** That of its last attempt. */
         private volatile @Nullable String failure;
 
-        Post(Message message) {
+        Post(Message message, boolean hasOthers) {
+            this.hasOthers = hasOthers;
             this.message = message;
         }
 
@@ -214,7 +230,7 @@ public final class SubscriberEndpoint {
             if (!isAwaited) {
                 LOG.log(Level.WARNING, "{0}: closed, and an unconfirmed message is lost", topic());
             }
-            return Plain.GONE;
+            return isLeft ? Plain.LEFT : Plain.GONE;
         }
 
         Optional<Receipt> failing() {

@@ -89,7 +89,7 @@ public final class PendingEntries {
     }
 
     /** Lets other members take the entries of this one at once; false when it has none. */
-    boolean handOver() {
+    public boolean handOver() {
         var ids = upTo("+", true).stream().map(Pending::id).toList();
         if (!ids.isEmpty()) {
             var claim = claim(Duration.ZERO, ids).add("IDLE").add(ABANDONED_IDLE.toMillis());

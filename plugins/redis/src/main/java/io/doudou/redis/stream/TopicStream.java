@@ -52,7 +52,8 @@ public final class TopicStream {
 
     private static final String QUEUE = "queue:";
 
-    private static final String STREAM = "doudou:topic:";
+    /** The prefix of the streams of topics. */
+    public static final String STREAM = "doudou:topic:";
 
     /** How many entries are counted where the server does not know the lag of a group. */
     private static final int COUNTED_MAX = 1000;
@@ -263,7 +264,8 @@ public final class TopicStream {
         }
     }
 
-    private void deleteGroup(String group) {
+    /** Deletes a group with its claim on the messages. */
+    public void deleteGroup(String group) {
         redis.execute(Command.of("XGROUP", "DESTROY", stream(), group));
         removeLimit(group);
     }
@@ -297,6 +299,27 @@ public final class TopicStream {
                     .filter(member -> text(member, "pending").equals("0"))
                     .forEach(member -> deleteConsumer(name, text(member, "name")));
         }
+    }
+
+    /** The queues whose members have all left or fallen silent. */
+    public List<SubscriptionOptions> unservedQueues() {
+        return maps(redis.execute(Command.of("XINFO", "GROUPS", stream()))).stream()
+                .map(group -> text(group, "name"))
+                .filter(name -> !name.startsWith(SINGLE) && !isServed(name))
+                .map(TopicStream::queueOf)
+                .toList();
+    }
+
+    private static SubscriptionOptions queueOf(String group) {
+        return group.startsWith(QUEUE)
+                ? SubscriptionOptions.queue(group.substring(QUEUE.length()))
+                : SubscriptionOptions.exactQueue(group);
+    }
+
+    /** Whether a group has a member that sends heartbeats. */
+    private boolean isServed(String group) {
+        return maps(redis.execute(Command.of("XINFO", "CONSUMERS", stream(), group))).stream()
+                .anyMatch(member -> idle(member).compareTo(silence) < 0);
     }
 
     /** Deletes a member without pending messages; those would be deleted with it. */
