@@ -45,6 +45,7 @@
     <dependency>
       <groupId>io.doudou</groupId>
       <artifactId>doudou-mcp</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <!-- Tokens and browser sessions. -->
     <dependency>

@@ -8,7 +8,6 @@ module io.doudou.gateway {
     requires io.doudou.http.server;
     requires io.doudou.http.syntax;
     requires io.doudou.management;
-    requires io.doudou.mcp;
     requires io.doudou.security;
     requires io.netty.buffer;
     requires io.netty.codec;
@@ -16,6 +15,8 @@ module io.doudou.gateway {
     requires io.netty.common;
     requires io.netty.handler;
     requires io.netty.transport;
+
+    uses io.doudou.http.tool.ToolProtocol;
 
     provides io.doudou.app.Extension with
             io.doudou.gateway.program.GatewayExtension;

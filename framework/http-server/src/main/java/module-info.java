@@ -18,6 +18,9 @@ module io.doudou.http.server {
     exports io.doudou.http.server to
             io.doudou.app,
             io.doudou.gateway;
+    exports io.doudou.http.tool to
+            io.doudou.gateway,
+            io.doudou.mcp;
 
     requires transitive io.doudou.core;
     requires transitive org.jspecify;

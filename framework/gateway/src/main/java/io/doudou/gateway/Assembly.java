@@ -12,7 +12,6 @@ import io.doudou.gateway.site.PublicDocument;
 import io.doudou.health.Check;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
-import io.doudou.mcp.McpOptions;
 import io.doudou.option.Settings;
 import io.doudou.security.LoginOptions;
 import io.doudou.task.WorkerStatus;
@@ -97,9 +96,7 @@ final class Assembly implements GatewayHook {
                         parts.ticker());
         opened = new Opened(routes, login);
         Router router = new TableRouter(routes, login, staticFolder);
-        if (!settings.get(McpOptions.PATH).isEmpty()) {
-            router = PublicTools.before(router, parts, routes, login);
-        }
+        router = PublicTools.before(router, parts, routes, login);
         Forwarder.open(parts, routes.nodes(), router);
     }
 

@@ -15,10 +15,10 @@ import io.doudou.http.dispatch.Dispatcher;
 import io.doudou.http.dispatch.Target;
 import io.doudou.http.dispatch.ToolDocument;
 import io.doudou.http.protocol.EnabledProtocols;
-import io.doudou.mcp.McpServer;
-import io.doudou.mcp.OfferedTool;
-import io.doudou.mcp.RouteRequest;
-import io.doudou.mcp.ToolEntry;
+import io.doudou.http.tool.OfferedTool;
+import io.doudou.http.tool.RouteRequest;
+import io.doudou.http.tool.ToolEntry;
+import io.doudou.http.tool.ToolProtocol;
 import io.doudou.protocol.Head;
 
 import java.lang.System.Logger;
@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -59,16 +60,29 @@ final class PublicTools {
         this.dispatcher = dispatcher;
     }
 
-    /** Opens the endpoint, and returns a router that leaves its paths to it. */
+    /** Opens the endpoint if it is enabled, and returns a router that leaves its paths to it. */
     static Router before(
             Router router, GatewayHook.Parts parts, GatewayRoutes routes, LoginRelay login) {
         var dispatcher = parts.server().dispatcher();
         var tools = new PublicTools(routes, login, dispatcher);
-        var server = new McpServer("gateway", parts.settings(), dispatcher, _ -> tools.current());
+        var protocol = protocol();
+        var server =
+                protocol.offer("gateway", parts.settings(), dispatcher, tools::current)
+                        .orElse(null);
+        if (server == null) {
+            return router;
+        }
         var protocols = new EnabledProtocols(parts.server().threads()::watch);
-        protocols.add("mcp", server);
+        protocols.add(protocol.name(), server);
         dispatcher.setProtocols(protocols);
         return head -> server.admit(head) == null ? router.match(head) : null;
+    }
+
+    private static ToolProtocol protocol() {
+        var missing = "the gateway needs doudou-mcp and its files in META-INF/services";
+        return ServiceLoader.load(ToolProtocol.class, PublicTools.class.getClassLoader())
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException(missing));
     }
 
     /** Clients keep the list, so they must not get an incomplete one. */

@@ -9,6 +9,9 @@ import io.doudou.http.Response;
 import io.doudou.http.dispatch.Dispatcher;
 import io.doudou.http.text.AddressRanges;
 import io.doudou.http.text.Percent;
+import io.doudou.http.tool.OfferedTool;
+import io.doudou.http.tool.RouteRequest;
+import io.doudou.http.tool.ToolEntry;
 
 import java.util.ArrayList;
 import java.util.List;

@@ -3,6 +3,7 @@ package io.doudou.mcp;
 import io.doudou.call.Caller;
 import io.doudou.codec.tree.Json;
 import io.doudou.http.Response;
+import io.doudou.http.tool.OfferedTool;
 import io.doudou.option.Settings;
 
 import java.util.Map;

@@ -1,6 +1,9 @@
 package io.doudou.mcp;
 
+import io.doudou.http.dispatch.Dispatcher;
 import io.doudou.http.protocol.ServedRoutes;
+import io.doudou.http.tool.OfferedTool;
+import io.doudou.http.tool.ToolProtocol;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.plugin.ProtocolPlugin;
@@ -13,9 +16,12 @@ import io.doudou.protocol.Served;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /** Adds the protocol {@code mcp}, which accepts requests only if {@link McpOptions#PATH} is set. */
-public final class McpPlugin implements ProtocolPlugin, Protocol {
+public final class McpPlugin implements ProtocolPlugin, Protocol, ToolProtocol {
 
     /** For the service loader. */
     public McpPlugin() {}
@@ -40,6 +46,17 @@ public final class McpPlugin implements ProtocolPlugin, Protocol {
         return application.settings().get(McpOptions.PATH).isEmpty()
                 ? new Off()
                 : ServiceTools.server((ServedRoutes) application);
+    }
+
+    @Override
+    public Optional<Server> offer(
+            String title,
+            Settings settings,
+            Dispatcher dispatcher,
+            Supplier<Map<String, OfferedTool>> tools) {
+        return settings.get(McpOptions.PATH).isEmpty()
+                ? Optional.empty()
+                : Optional.of(new McpServer(title, settings, dispatcher, _ -> tools.get()));
     }
 
     private record Off() implements Server {

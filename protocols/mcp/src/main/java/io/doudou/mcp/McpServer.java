@@ -18,6 +18,8 @@ import io.doudou.http.dispatch.AdmittedCaller;
 import io.doudou.http.dispatch.Dispatcher;
 import io.doudou.http.dispatch.Target;
 import io.doudou.http.filter.Deadline;
+import io.doudou.http.tool.OfferedTool;
+import io.doudou.http.tool.RouteRequest;
 import io.doudou.option.Settings;
 import io.doudou.protocol.Head;
 import io.doudou.protocol.Incoming;
@@ -38,7 +40,7 @@ import java.util.function.Function;
  * The endpoint of the Model Context Protocol. Each request passes the filters once: a call those of
  * its tool's route, and any other request those of the endpoint. Thread-safe.
  */
-public final class McpServer implements Protocol.Server {
+final class McpServer implements Protocol.Server {
 
     private final String path;
     private final Dispatcher dispatcher;
@@ -61,7 +63,7 @@ public final class McpServer implements Protocol.Server {
      * @param tools the current ones for a request, by name and in a stable order
      * @throws IllegalArgumentException when a route has that path
      */
-    public McpServer(
+    McpServer(
             String name,
             Settings settings,
             Dispatcher dispatcher,
@@ -177,7 +179,8 @@ public final class McpServer implements Protocol.Server {
             var tool = message.isCall() ? tools.apply(request).get(message.toolName()) : null;
             return tool == null
                     ? null
-                    : new ValidCall(message, tool, RouteRequest.of(tool.entry(), message, request));
+                    : new ValidCall(
+                            message, tool, RouteRequests.of(tool.entry(), message, request));
         } catch (RpcError | Fault refused) {
             return null;
         }

@@ -7,6 +7,8 @@ import io.doudou.http.Routes;
 import io.doudou.http.dispatch.Dispatcher;
 import io.doudou.http.dispatch.ToolDocument;
 import io.doudou.http.protocol.ServedRoutes;
+import io.doudou.http.tool.OfferedTool;
+import io.doudou.http.tool.ToolEntry;
 
 import java.util.Map;
 import java.util.TreeMap;

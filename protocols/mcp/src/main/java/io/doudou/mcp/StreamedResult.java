@@ -9,6 +9,7 @@ import io.doudou.fault.Fault;
 import io.doudou.http.Headers;
 import io.doudou.http.items.ItemFormat;
 import io.doudou.http.items.ItemLines;
+import io.doudou.http.tool.ToolEntry;
 import io.doudou.protocol.Reply;
 
 import org.jspecify.annotations.Nullable;

@@ -2,6 +2,7 @@ package io.doudou.mcp;
 
 import io.doudou.codec.tree.Json;
 import io.doudou.fault.Problems;
+import io.doudou.http.tool.ToolEntry;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;

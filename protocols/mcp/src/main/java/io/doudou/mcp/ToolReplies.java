@@ -8,6 +8,7 @@ import io.doudou.http.Body;
 import io.doudou.http.FieldList;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
+import io.doudou.http.tool.ToolEntry;
 import io.doudou.protocol.Reply;
 
 import java.io.IOException;

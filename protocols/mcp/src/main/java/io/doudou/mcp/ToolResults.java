@@ -11,6 +11,7 @@ import io.doudou.http.Headers;
 import io.doudou.http.Response;
 import io.doudou.http.text.ContentDisposition;
 import io.doudou.http.text.Percent;
+import io.doudou.http.tool.ToolEntry;
 import io.doudou.protocol.ProblemDocument;
 
 import java.util.Base64;

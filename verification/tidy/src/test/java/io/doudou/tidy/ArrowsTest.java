@@ -62,6 +62,18 @@ class ArrowsTest {
     }
 
     @Test
+    void theFrameworkUsesNoProtocolPluginOrTool() {
+        var framework = Modules.named("core").resolveSibling("");
+
+        assertThat(ProjectModule.SHIPPED)
+                .filteredOn(module -> module.folder().startsWith(framework))
+                .flatExtracting(ProjectModule::modules)
+                .isNotEmpty()
+                .as("the framework finds these by the service loader")
+                .allMatch(name -> Modules.named(name).startsWith(framework));
+    }
+
+    @Test
     void packagesHaveNoCycles() {
         slices().matching("io.doudou.(**)")
                 .should()

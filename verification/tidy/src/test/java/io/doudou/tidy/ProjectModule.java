@@ -113,7 +113,8 @@ record ProjectModule(
                                     "http.inbound",
                                     "http.overload",
                                     "http.protocol",
-                                    "http.server")
+                                    "http.server",
+                                    "http.tool")
                             .on("http-api", "http-engine", "http-syntax", "logging")
                             .with(NETTY, "com.aayushatharva.brotli4j"),
                     onCore("http-client")
@@ -154,7 +155,6 @@ record ProjectModule(
                                     "http-server",
                                     "http-syntax",
                                     "management",
-                                    "mcp",
                                     "security")
                             .with(NETTY, JACKSON),
                     onCore("telemetry")

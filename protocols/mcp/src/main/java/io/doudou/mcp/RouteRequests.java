@@ -8,30 +8,18 @@ import io.doudou.http.Body;
 import io.doudou.http.FieldList;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.dispatch.Dispatcher;
-import io.doudou.http.dispatch.Target;
 import io.doudou.http.items.ItemFormat;
 import io.doudou.http.text.Percent;
+import io.doudou.http.tool.RouteRequest;
+import io.doudou.http.tool.ToolEntry;
 
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 
-/**
- * The HTTP request that a call of a tool has become.
- *
- * @param path encoded, without the root path
- * @param query encoded
- * @param headers those of the agent's request, with its credentials
- */
-public record RouteRequest(
-        String method,
-        String path,
-        String query,
-        FieldList headers,
-        Body body,
-        String remoteAddress) {
+/** Turns the call of a tool into the HTTP request of its route. */
+final class RouteRequests {
 
     /**
      * These describe the agent's message, or would make a route send less than its whole result.
@@ -41,6 +29,8 @@ public record RouteRequest(
                     "accept(-encoding)?|content-.*|expect|if-(none-match|modified-since|range)|mcp-.*|range|te|transfer-encoding|upgrade");
 
     private static final Pattern TRACE_PARENT = Pattern.compile("[0-9a-f-]{55}");
+
+    private RouteRequests() {}
 
     /**
      * Creates the request for a call.
@@ -113,34 +103,5 @@ public record RouteRequest(
         return arguments.members().entrySet().stream()
                 .filter(argument -> tool.place(argument.getKey()).equals(place))
                 .toList();
-    }
-
-    /** The refusal of arguments that spell the path of another route, which may be no tool. */
-    public static Fault otherRoute() {
-        return new Fault(400, "request.invalid", "This tool cannot be called with these values.");
-    }
-
-    /**
-     * Sends it through the filters of a route.
-     *
-     * @param pattern the path of that route
-     * @throws Fault 400 when it would reach another route
-     */
-    Response send(Dispatcher dispatcher, String pattern) throws Exception {
-        var target = new Target(dispatcher.root() + path, query);
-        var found = dispatcher.find(method, target);
-        if (!found.endpoint().route().path().equals(pattern)) {
-            throw otherRoute();
-        }
-        var request =
-                dispatcher.request(
-                        method,
-                        target,
-                        found,
-                        headers,
-                        body,
-                        remoteAddress,
-                        Request.Protocol.OTHER);
-        return found.endpoint().chain().handle(request);
     }
 }

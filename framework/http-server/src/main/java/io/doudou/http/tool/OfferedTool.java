@@ -1,4 +1,4 @@
-package io.doudou.mcp;
+package io.doudou.http.tool;
 
 import io.doudou.call.Caller;
 import io.doudou.http.Response;

@@ -1,4 +1,4 @@
-package io.doudou.mcp;
+package io.doudou.http.tool;
 
 import io.doudou.codec.tree.Json;
 
@@ -28,31 +28,31 @@ public record ToolEntry(Json json) {
     }
 
     /** The tool as clients get it. */
-    Json definition() {
+    public Json definition() {
         return json.at("definition");
     }
 
     /** The part of the request with that argument: path, query, form or body. */
-    String place(String argument) {
+    public String place(String argument) {
         return json.at("places", argument).text();
     }
 
     /** Whether an empty string is a value of this argument; routes take it for none otherwise. */
-    boolean takesEmptyText(String argument) {
+    public boolean takesEmptyText(String argument) {
         return json.at("texts").elements().contains(new Json.Text(argument));
     }
 
     /** The form of its result: nothing, text, object, value, stream, content or file. */
-    String result() {
+    public String result() {
         return json.at("result").text();
     }
 
     /** Whether its route checks a login that the list of tools does not reflect. */
-    boolean hasOwnLogin() {
+    public boolean hasOwnLogin() {
         return json.at("ownLogin").isTrue();
     }
 
-    boolean isStream() {
+    public boolean isStream() {
         return result().equals("stream");
     }
 }
