@@ -14,6 +14,7 @@ import java.util.List;
  * bench http [--quick] [--only post,get,gateway,start]
  * bench gateway [--quick] [--only requests,open]
  * bench fair [--quick]
+ * bench carriers
  * bench frameworks [--quick] [--only start,requests]
  * bench overload [--quick] [--only computed,pooled,forwarded,chain,spring]
  * bench console [--quick] [--only cpu,memory]
@@ -76,6 +77,7 @@ final class Main {
         switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
             case "http" -> Bench.run(arguments);
             case "gateway" -> GatewayBench.run(arguments);
+            case "carriers" -> CarrierWakeUp.run(arguments);
             case "fair" -> FairBench.run(arguments);
             case "frameworks" -> FrameworksBench.run(arguments);
             case "overload" -> OverloadBench.run(arguments);
@@ -139,7 +141,8 @@ final class Main {
 
     private static void exitWithUsage() {
         System.err.println(
-                "usage: bench http|gateway|fair|frameworks|overload|console|gossip|rpc|systems"
+                "usage: bench"
+                    + " http|gateway|fair|carriers|frameworks|overload|console|gossip|rpc|systems"
                     + " [--quick], bench gossip --packets, bench kill KILL|TERM|INT|rolling, bench"
                     + " soak, or a server: users, gateway, front, heavy, limited, feed, baseline,"
                     + " baseline-gateway, baseline-grpc, each with --port");

@@ -13,7 +13,8 @@ final class CarrierThreads {
      *
      * A higher limit alone starts no carrier thread. The scheduler wakes or starts one only when a
      * task enters an empty queue, or when a full queue grows; but while virtual threads wait, no
-     * queue is empty. So empty tasks are added until that happens: some hundred, once.
+     * queue is empty. So empty tasks are added until that happens: some hundred, once. The JDK
+     * documents no other way; "dev/bench carriers" shows whether this one is still needed.
      */
 
     private static final int WAKING_TASKS_MAX = 1 << 13;
