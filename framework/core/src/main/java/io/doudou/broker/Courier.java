@@ -12,8 +12,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * Delivers the messages of a subscription one at a time, with retries and a timeout per attempt,
- * and publishes a dead letter after the last failure. A {@link Dispatcher} also stores dead letters
- * and delivers several messages at a time. Thread-safe.
+ * and publishes a dead letter after the last failure. Only for plugins of earlier releases:
+ * Doudou's brokers and the outbox deliver through {@link Dispatcher}. Thread-safe.
  *
  * <p>A broker passes a message in, and acknowledges it in its own system or not, depending on the
  * {@link Outcome}. The receiver runs on the same thread, within the scope of the call in which the
@@ -52,6 +52,13 @@ public final class Courier implements AutoCloseable {
     public record Office(
             BiConsumer<String, Message> deadLetters, Ticker ticker, RandomGenerator random) {}
 
+    /**
+     * Creates one.
+     *
+     * @deprecated use {@link Dispatcher}: the dead letters of this class are lost unless a program
+     *     subscribes to them
+     */
+    @Deprecated
     public Courier(Office office, String topic, Receiver receiver, Terms terms) {
         this.office = office;
         this.topic = topic;

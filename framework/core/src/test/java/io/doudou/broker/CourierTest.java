@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.Random;
 
+@SuppressWarnings("deprecation") // Plugins of earlier releases use it.
 class CourierTest {
 
     private final Courier dispatcher =

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 
 /** Messages of releases that did not list their metadata. */
+@SuppressWarnings("deprecation") // Courier needs no store.
 class OldMetadataTest {
 
     /** As 05b1fff7 wrote it outside a request, with the metadata tenant, shopId and token. */
