@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -20,9 +21,10 @@ import java.util.Set;
  * to. Thread-safe.
  *
  * <p>Clients, subscriptions and jobs are added to the application, not to a service. With several
- * services, a declaration belongs to the one that the same method adds: the innermost method of its
- * call stack that is also on the stack of a call of {@code serve}. If that method adds several, it
- * belongs to the program as a whole.
+ * services, a subscription belongs to the one that its queue is named after. Any other declaration
+ * belongs to the one that the same method adds: the innermost method of its call stack that is also
+ * on the stack of a call of {@code serve}. If that method adds several, it belongs to the program
+ * as a whole.
  */
 final class Declarations {
 
@@ -51,10 +53,12 @@ final class Declarations {
     /** The service that a declaration belongs to, which is certain once the program has started. */
     final class Owner {
 
+        private final Optional<String> queue;
         private final List<String> methods;
         private volatile @Nullable String service;
 
-        private Owner(List<String> methods) {
+        private Owner(Optional<String> queue, List<String> methods) {
+            this.queue = queue;
             this.methods = methods;
         }
 
@@ -62,7 +66,7 @@ final class Declarations {
             var known = service;
             if (known == null) {
                 var isStarted = program != null;
-                known = serviceOf(methods);
+                known = serviceOf(queue, methods);
                 service = isStarted ? known : null;
             }
             return known;
@@ -93,13 +97,14 @@ final class Declarations {
         receivers.put(receiver, owner());
     }
 
-    synchronized Owner ownerOf(Receiver receiver) {
-        return Objects.requireNonNullElseGet(receivers.get(receiver), this::owner);
+    synchronized Owner ownerOf(Receiver receiver, Optional<String> queue) {
+        var owner = Objects.requireNonNullElseGet(receivers.get(receiver), this::owner);
+        return new Owner(queue, owner.methods);
     }
 
     /** The owner of a declaration that this thread is making. */
     Owner owner() {
-        return new Owner(stack());
+        return new Owner(Optional.empty(), stack());
     }
 
     synchronized void start(String name) {
@@ -130,7 +135,10 @@ final class Declarations {
         return services.size() == 1 && services.contains(service) ? program() : service;
     }
 
-    private synchronized String serviceOf(List<String> methods) {
+    private synchronized String serviceOf(Optional<String> queue, List<String> methods) {
+        if (queue.isPresent() && services.contains(queue.get())) {
+            return registered(queue.get());
+        }
         return methods.stream()
                 .map(servicesByMethod::get)
                 .filter(Objects::nonNull)

@@ -130,7 +130,7 @@ public final class Recorder implements NodeRecorder {
 
     @Override
     public Tracing deliveries(String topic, Optional<String> queue, Receiver receiver) {
-        var owner = declarations.ownerOf(receiver);
+        var owner = declarations.ownerOf(receiver, queue);
         declarations.add(Kind.DELIVERY, owner, topic);
         return work ->
                 work instanceof Delivered delivery

@@ -226,6 +226,18 @@ class RecordingTest {
                 .containsExactly(tuple("shop", 0L), tuple("stock", 1L), tuple("mail", 0L));
     }
 
+    @Test
+    void aQueueWithTheNameOfAServiceBelongsToItWhereverItIsSubscribed() {
+        var app = application();
+        app.serve(service("shop", _ -> Response.noContent()))
+                .subscribe(Listeners.none().on("paid", _ -> {}).queue("mail"))
+                .serve(service("mail", _ -> Response.noContent()));
+
+        assertThat(RecordingProbe.start(app).edges())
+                .extracting(Edge::from, Edge::to)
+                .containsExactly(tuple("paid", "mail"));
+    }
+
     private static void openShop(Application app, Ticker clock) {
         var stock = app.client("stock");
         var job =
