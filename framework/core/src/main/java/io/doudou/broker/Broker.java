@@ -54,10 +54,10 @@ public interface Broker extends AutoCloseable {
      * Subscribes to a topic: {@code receiver} gets the messages that are published from now on, on
      * a thread of the broker. A queue may also hold earlier ones.
      *
-     * @param terms the queue to join, if any, and the retry policy
+     * @param options the queue to join, if any, and the retry policy
      * @throws IllegalArgumentException when the topic is blank or too long
      */
-    Subscription subscribe(String topic, Receiver receiver, Terms terms);
+    Subscription subscribe(String topic, Receiver receiver, Terms options);
 
     /** Subscribes as {@link #subscribe(String, Receiver, Terms)} does, which brokers implement. */
     default Subscription subscribe(String topic, Receiver receiver, SubscriptionOptions options) {

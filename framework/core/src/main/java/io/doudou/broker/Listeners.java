@@ -47,10 +47,10 @@ public final class Listeners {
         return new Listeners(List.of());
     }
 
-    /** Adds a receiver with the default terms. */
+    /** Adds a receiver with the default options. */
     public Listeners on(String topic, Receiver receiver) {
         var more = new ArrayList<>(list);
-        more.add(new Listener(topic, receiver, Terms.alone()));
+        more.add(new Listener(topic, receiver, Terms.DEFAULTS));
         return new Listeners(more);
     }
 

@@ -19,12 +19,12 @@ public sealed interface SubscriptionOptions permits Terms {
 
     /** Returns the defaults for a subscription that gets every message of the topic. */
     static SubscriptionOptions defaults() {
-        return Terms.alone();
+        return Terms.DEFAULTS;
     }
 
     /** Returns the defaults for a queue member; each message goes to one member. */
     static SubscriptionOptions queue(String name) {
-        return Terms.queue(name);
+        return Terms.DEFAULTS.inQueue(Optional.of(name));
     }
 
     /**
@@ -33,7 +33,7 @@ public sealed interface SubscriptionOptions permits Terms {
      * continue where another program stopped.
      */
     static SubscriptionOptions exactQueue(String name) {
-        return Terms.exactQueue(name);
+        return Terms.DEFAULTS.inExactQueue(name);
     }
 
     /**

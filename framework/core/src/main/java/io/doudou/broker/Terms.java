@@ -35,7 +35,7 @@ public record Terms(
 
     private static final int CONCURRENCY_MAX = 1000;
 
-    private static final Terms ALONE =
+    static final Terms DEFAULTS =
             new Terms(
                             Optional.empty(),
                             5,
@@ -90,23 +90,34 @@ public record Terms(
                 Optional.empty());
     }
 
-    /** Returns the default terms for a subscription that gets every message of the topic. */
+    /**
+     * An earlier name.
+     *
+     * @deprecated use {@link SubscriptionOptions#defaults}
+     */
+    @Deprecated
     public static Terms alone() {
-        return ALONE;
-    }
-
-    /** Returns the default terms for a queue member; each message goes to one member. */
-    public static Terms queue(String name) {
-        return ALONE.inQueue(Optional.of(name));
+        return DEFAULTS;
     }
 
     /**
-     * Like {@link #queue(String)}, but the name is used in the broker's system as it is, without
-     * the topic in it: that of a consumer group in Kafka, or of a queue in RabbitMQ. Use it to
-     * continue where another program stopped.
+     * An earlier name.
+     *
+     * @deprecated use {@link SubscriptionOptions#queue(String)}
      */
+    @Deprecated
+    public static Terms queue(String name) {
+        return DEFAULTS.inQueue(Optional.of(name));
+    }
+
+    /**
+     * An earlier name.
+     *
+     * @deprecated use {@link SubscriptionOptions#exactQueue}
+     */
+    @Deprecated
     public static Terms exactQueue(String name) {
-        return ALONE.inExactQueue(name);
+        return DEFAULTS.inExactQueue(name);
     }
 
     /** Returns a copy with this queue, or with none. */

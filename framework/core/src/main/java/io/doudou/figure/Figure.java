@@ -16,6 +16,7 @@ import java.util.Map;
  * @param value in the unit that the name ends with
  */
 @Spi
+@SuppressWarnings("InlineMeSuggester") // That annotation would be a new dependency.
 public record Figure(String name, String help, Kind kind, Map<String, String> labels, double value)
         implements Metric {
 
@@ -23,14 +24,24 @@ public record Figure(String name, String help, Kind kind, Map<String, String> la
         labels = Map.copyOf(labels);
     }
 
-    /** Creates a gauge: a number that goes up and down. */
+    /**
+     * An earlier name.
+     *
+     * @deprecated use {@link Metric#gauge}
+     */
+    @Deprecated
     public static Figure gauge(String name, String help, double value) {
-        return new Figure(name, help, Kind.GAUGE, Map.of(), value);
+        return (Figure) Metric.gauge(name, help, value);
     }
 
-    /** Creates a counter: a number that only grows, from 0 at the start of the process. */
+    /**
+     * An earlier name.
+     *
+     * @deprecated use {@link Metric#counter}
+     */
+    @Deprecated
     public static Figure counter(String name, String help, double value) {
-        return new Figure(name, help, Kind.COUNTER, Map.of(), value);
+        return (Figure) Metric.counter(name, help, value);
     }
 
     @Override

@@ -18,12 +18,12 @@ public sealed interface Metric permits Figure {
 
     /** Creates a gauge: a number that goes up and down. */
     static Metric gauge(String name, String help, double value) {
-        return Figure.gauge(name, help, value);
+        return new Figure(name, help, Figure.Kind.GAUGE, Map.of(), value);
     }
 
     /** Creates a counter: a number that only grows, from 0 at the start of the process. */
     static Metric counter(String name, String help, double value) {
-        return Figure.counter(name, help, value);
+        return new Figure(name, help, Figure.Kind.COUNTER, Map.of(), value);
     }
 
     /** Returns a copy with this value, and with this label in place of any earlier ones. */

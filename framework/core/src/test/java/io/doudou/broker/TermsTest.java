@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import java.time.Duration;
 import java.util.List;
 
+@SuppressWarnings("deprecation") // Programs of earlier releases use these factories.
 class TermsTest {
 
     @Test

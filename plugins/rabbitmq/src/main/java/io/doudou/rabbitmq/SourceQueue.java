@@ -60,7 +60,7 @@ final class SourceQueue {
     private void checkOptions() {
         if (options.start().isPresent() && !options.isExactName()) {
             throw new IllegalArgumentException(
-                    "cannot read %s from %s: RabbitMQ keeps messages only in the queues that exist; remove the start from the terms"
+                    "cannot read %s from %s: RabbitMQ keeps messages only in the queues that exist; remove the start from the options"
                             .formatted(topic, options.start().get()));
         }
         for (var route : broker.routes().of(topic)) {

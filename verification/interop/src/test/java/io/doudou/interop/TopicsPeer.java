@@ -5,7 +5,7 @@ import static io.doudou.interop.Commands.report;
 import io.doudou.app.Application;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
-import io.doudou.broker.Terms;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.call.CallScope;
 import io.doudou.fault.ServiceException;
 import io.doudou.option.Settings;
@@ -71,16 +71,22 @@ final class TopicsPeer {
 
     private void subscribe(String[] words) {
         var queue = words.length > 2 ? Optional.of(words[2]) : Optional.<String>empty();
-        application.broker().subscribe(words[1], this::receive, Terms.alone().inQueue(queue));
+        application
+                .broker()
+                .subscribe(
+                        words[1],
+                        this::receive,
+                        queue.map(SubscriptionOptions::queue)
+                                .orElse(SubscriptionOptions.defaults()));
         report("subscribed\t" + words[1]);
     }
 
     private void hold(String topic, int subscriptions, int count) {
         missing = new CountDownLatch(count);
-        var terms = Terms.alone().timeLimit(Duration.ofMinutes(10));
+        var options = SubscriptionOptions.defaults().timeLimit(Duration.ofMinutes(10));
         for (int i = 0; i < subscriptions; i++) {
             var name = i + ":";
-            application.broker().subscribe(topic, each -> takeLater(name, each), terms);
+            application.broker().subscribe(topic, each -> takeLater(name, each), options);
         }
         report("subscribed\t" + topic);
     }
