@@ -2,7 +2,7 @@
 @SuppressWarnings({"module", "exports"}) // The gateway is compiled later, and requires the same.
 module io.doudou.app {
     exports io.doudou.app;
-    exports io.doudou.app.gateway to
+    exports io.doudou.app.feature to
             io.doudou.gateway;
 
     requires transitive io.doudou.core;
@@ -20,6 +20,7 @@ module io.doudou.app {
 
     uses io.doudou.app.Extension;
     uses io.doudou.app.LogLibrary;
+    uses io.doudou.http.NodeRecorder.Source;
     uses io.doudou.http.Surface;
     uses io.doudou.http.Tracing;
     uses io.doudou.plugin.Plugin;

@@ -13,6 +13,8 @@ module io.doudou.management {
     requires io.prometheus.metrics.model;
     requires java.net.http;
 
+    provides io.doudou.http.NodeRecorder.Source with
+            io.doudou.management.Management;
     provides io.doudou.http.Surface with
             io.doudou.management.Management;
 }

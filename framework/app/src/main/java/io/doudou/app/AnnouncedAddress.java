@@ -1,8 +1,6 @@
 package io.doudou.app;
 
 import io.doudou.http.client.CallProtocols;
-import io.doudou.http.server.Listening;
-import io.doudou.registry.Sighting;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -25,14 +23,11 @@ record AnnouncedAddress(String address, Map<String, String> metadata) {
                 : overTransport(protocol, protocol, address);
     }
 
-    /** Returns a copy with the management port, if there is a separate one. */
-    AnnouncedAddress withManagementPort(Listening server) {
-        if (!(server instanceof SeveralPorts several)) {
-            return this;
-        }
-        var more = new HashMap<>(metadata);
-        more.put(Sighting.PAGES_PORT, Integer.toString(several.managementPort()));
-        return new AnnouncedAddress(address, more);
+    /** Returns a copy with more metadata. */
+    AnnouncedAddress with(Map<String, String> more) {
+        var all = new HashMap<>(metadata);
+        all.putAll(more);
+        return new AnnouncedAddress(address, all);
     }
 
     /** A node that is called over a transport. */

@@ -59,6 +59,12 @@ final class Announcement {
         byName.values().forEach(all -> services.add(service(settings, all, announced, random)));
     }
 
+    /** The services under their registered names. */
+    static List<Routes> named(List<Routes> all, Settings settings) {
+        var name = settings.get(ApplicationOptions.SERVICE_NAME);
+        return name.isEmpty() || all.size() != 1 ? all : List.of(all.getFirst().named(name));
+    }
+
     void register() {
         for (var service : services) {
             registry.register(service);

@@ -1,29 +1,21 @@
 package io.doudou.app;
 
 import io.doudou.api.Api;
-import io.doudou.app.gateway.GatewayHook;
+import io.doudou.app.feature.Feature;
+import io.doudou.app.feature.ServerPlan;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Receiver;
-import io.doudou.broker.StoredQueue;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.Terms;
-import io.doudou.call.Caller;
-import io.doudou.fault.ServiceException;
-import io.doudou.figure.Figure;
 import io.doudou.health.Check;
 import io.doudou.health.Resource;
-import io.doudou.health.Surroundings;
-import io.doudou.http.Access;
-import io.doudou.http.AccessOptions;
 import io.doudou.http.Authenticator;
 import io.doudou.http.CallFilter;
 import io.doudou.http.ClientOptions;
 import io.doudou.http.Filter;
 import io.doudou.http.HttpOptions;
-import io.doudou.http.LogLevels;
 import io.doudou.http.LoginScheme;
-import io.doudou.http.NodeRecorder;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.http.ServiceClients;
@@ -32,31 +24,19 @@ import io.doudou.http.Tracing;
 import io.doudou.http.client.Client;
 import io.doudou.http.client.Clients;
 import io.doudou.http.client.TypedClient;
-import io.doudou.http.dispatch.Admission;
-import io.doudou.http.overload.LoadShedding;
 import io.doudou.job.Job;
 import io.doudou.job.lease.LeaseStore;
-import io.doudou.jobs.Jobs;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
-import io.doudou.process.Resources;
-import io.doudou.process.StopStep;
-import io.doudou.process.StopTasks;
-import io.doudou.registry.Roster;
-import io.doudou.registry.Service;
 import io.doudou.selector.Selection;
-import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -74,9 +54,7 @@ import java.util.random.RandomGenerator;
 @Api
 public final class Application implements AutoCloseable, ServiceClients {
 
-    private final ManagementExtensions managementExtensions;
     private final List<Option<?>> options;
-    private final Protocols protocols;
     private final Launch launch;
     private final Ticker ticker;
     // Thread-safe and quick to create: RandomGenerator.getDefault() first looks at all
@@ -85,26 +63,22 @@ public final class Application implements AutoCloseable, ServiceClients {
     private final Connections connections;
     private final CallCredentials credentials;
     private final Observers observers;
-    private final Subscriptions subscriptions = new Subscriptions();
+    private final Lifecycle lifecycle = new Lifecycle();
+    private final Host host;
+    private final ProgramResources resources;
+    private final ScheduledJobs jobs;
+    private final AccessControl access;
+    private final Server server;
+    private final Registration registration;
+    private final Subscriptions subscriptions;
     private final List<Routes> services = new ArrayList<>();
     private final List<Filter> filters = new ArrayList<>();
-    private final List<Authenticator> authenticators = new ArrayList<>();
-    private final List<Check> checks = new ArrayList<>();
-    private final StopTasks stopTasks = new StopTasks();
-    private final Resources resources = new Resources();
-    private final Jobs jobs = new Jobs(Ticker.system(), random);
-    private final Optional<LivePort> live = LivePort.current();
-    private final CountDownLatch stopped = new CountDownLatch(1);
 
-    // Written by the thread that starts and stops the application; read by calls and pages.
-    private volatile @Nullable RunningParts running;
-    private volatile boolean ready;
-    private volatile Admission admission = Admission.open();
-    private volatile LoadShedding shedding = LoadShedding.NONE;
+    // Written by the thread that sets up the application; read by calls, and by the one that stops
+    // it.
     private volatile Settings settings;
-    private Optional<GatewayHook> gateway = Optional.empty();
+    private volatile @Nullable ServerPlan started;
     private boolean isBrokerRequested;
-    private boolean closed;
 
     private Application(
             Settings configured,
@@ -113,9 +87,8 @@ public final class Application implements AutoCloseable, ServiceClients {
             @Nullable Backbone backbone,
             Ticker ticker) {
         this.settings = ServerAddress.applyTo(configured);
-        this.managementExtensions = plugins.managementExtensions();
         this.options = plugins.options();
-        this.protocols = plugins.protocols(settings);
+        var protocols = plugins.protocols(settings);
         this.launch = launch;
         this.ticker = ticker;
         this.observers = new Observers(plugins, settings, ticker);
@@ -127,6 +100,42 @@ public final class Application implements AutoCloseable, ServiceClients {
                         : Connections.onBackbone(
                                 backbone, settings, plugins, protocols, random, ticker);
         observers.tracing().ifPresent(connections.clients().filters()::trace);
+        this.host = Host.current(launch);
+        this.resources = new ProgramResources(connections);
+        this.access = new AccessControl(options, credentials, launch);
+        this.server =
+                new Server(
+                        plan -> new ServerSetup(plan, connections, protocols, lifecycle::isReady),
+                        credentials,
+                        ticker);
+        this.subscriptions = new Subscriptions(connections, this::broker);
+        this.registration = new Registration(server, connections, lifecycle, random);
+        this.jobs = new ScheduledJobs(registration, random);
+        lifecycle.add(
+                host,
+                resources,
+                jobs,
+                access,
+                new ChosenEncodings(),
+                observers,
+                new ManagementPages(plugins.managementExtensions(), this::view, backbone == null),
+                server,
+                registration,
+                subscriptions);
+    }
+
+    private Surface.Mounted view(ServerPlan plan) {
+        return new ApplicationView(
+                plan,
+                options,
+                lifecycle,
+                connections,
+                resources,
+                registration,
+                subscriptions,
+                observers,
+                launch,
+                host);
     }
 
     /**
@@ -150,9 +159,7 @@ public final class Application implements AutoCloseable, ServiceClients {
         var launch = Launch.of(arguments, plugins);
         try {
             var application = open(launch.settings(), plugins, launch, null, Ticker.system());
-            if (application.live.isEmpty()) {
-                FailedMain.watch(application::isOpening, application::closeWithLog);
-            }
+            application.host.watchMain(application);
             return application;
         } catch (IllegalArgumentException wrongSetting) {
             throw launch.failed(wrongSetting);
@@ -233,8 +240,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     public Application authenticate(Authenticator authenticator) {
         checkNotStarted();
         addCredentialsFilter();
-        credentials.enableForwarding();
-        authenticators.add(authenticator);
+        access.add(authenticator);
         return this;
     }
 
@@ -286,7 +292,7 @@ public final class Application implements AutoCloseable, ServiceClients {
             throw new IllegalStateException(
                     "call tracing() before broker(), or messages would not be traced");
         }
-        observers.exportTo(recorder, connections.clients().filters(), resources);
+        observers.exportTo(recorder, connections.clients().filters(), resources.all());
         return this;
     }
 
@@ -325,10 +331,7 @@ public final class Application implements AutoCloseable, ServiceClients {
      */
     public Application check(Check check) {
         checkNotStarted();
-        if (checks.stream().map(Check::name).anyMatch(check.name()::equals)) {
-            throw new IllegalArgumentException("two checks are named \"" + check.name() + "\"");
-        }
-        checks.add(check);
+        resources.add(check);
         return this;
     }
 
@@ -346,16 +349,24 @@ public final class Application implements AutoCloseable, ServiceClients {
     public <R extends Resource> R use(R resource) {
         checkNotStarted();
         resource.checks().forEach(this::check);
-        if (resource instanceof LeaseStore leases) {
-            jobs.use(leases);
-        }
-        if (resource instanceof GatewayHook hook) {
-            gateway = Optional.of(hook);
-            settings = hook.withDefaults(settings);
-        }
-        resources.add(resource);
+        adapt(resource);
+        resources.all().add(resource);
         observers.tracing().flatMap(Tracing::resources).ifPresent(resource::recordSpans);
         return resource;
+    }
+
+    /**
+     * Leases and the features of other modules have no method of their own: they arrive as
+     * resources.
+     */
+    private void adapt(Resource resource) {
+        if (resource instanceof LeaseStore store) {
+            jobs.all().use(store);
+        }
+        if (resource instanceof Feature feature) {
+            settings = feature.withDefaults(settings);
+            lifecycle.addFirst(feature);
+        }
     }
 
     /**
@@ -366,7 +377,7 @@ public final class Application implements AutoCloseable, ServiceClients {
      */
     public Application job(Job job) {
         checkNotStarted();
-        jobs.add(observers.recorded(job));
+        jobs.all().add(observers.recorded(job));
         return this;
     }
 
@@ -377,7 +388,7 @@ public final class Application implements AutoCloseable, ServiceClients {
      */
     public Application beforeStop(Runnable action) {
         checkNotStarted();
-        stopTasks.add(() -> Caller.PROGRAM.run(action));
+        resources.beforeStop(action);
         return this;
     }
 
@@ -426,8 +437,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     }
 
     private Client clientOf(String name) {
-        var parts = running;
-        var local = parts == null ? null : parts.clients().get(name);
+        var local = server.client(name);
         return local == null ? connections.clients().client(name) : observers.recorded(name, local);
     }
 
@@ -438,72 +448,27 @@ public final class Application implements AutoCloseable, ServiceClients {
      */
     public Application start() {
         checkNotStarted();
-        jobs.check(!services.isEmpty());
-        if (authenticators.isEmpty()) {
-            LoginCheck.withoutLogin(settings, options, services);
-        }
-        if (credentials.isEnabled() && gateway.isEmpty()) {
-            credentials.checkLists(services);
-        }
-        admission = Admission.of(authenticators, settings, ticker);
-        var declared = List.copyOf(services);
-        if (admission.isEnabled()) {
-            var defaultAccess =
-                    authenticators.isEmpty()
-                            ? Access.ANYONE
-                            : settings.get(AccessOptions.DEFAULT).access();
-            services.replaceAll(routes -> routes.allowing(defaultAccess));
-        }
-        services.replaceAll(Routes::inChosenEncoding);
-        observers.start(services, settings);
-        var mount =
-                managementExtensions.mount(new View(), live.isEmpty() && !connections.isShared());
-        var served = Versions.merged(services);
-        shedding = LoadShedding.of(settings, ticker, served);
-        var setup =
-                new ServerSetup(
-                        settings,
-                        connections,
-                        live,
-                        services,
-                        declared,
-                        mount,
-                        filters,
-                        admission,
-                        served,
-                        shedding,
-                        credentials,
-                        gateway.isEmpty() ? null : new GatewaySetup(gateway.get(), new View()),
-                        ticker);
-        var routes = setup.routes();
-        var parts = setup.open(routes, protocols, observers, subscriptions, random, () -> ready);
-        running = parts;
-        // A new queue would miss the events of the first requests.
-        ready = subscriptions.isEmpty();
-        register(parts);
-        subscriptions.begin(broker());
-        ready = true;
-        jobs.begin(connections.registry(), parts.announcement().services());
-        if (live.isEmpty() || live.get().isFirst()) {
-            launch.started(routes, settings.get(HttpOptions.ROUTE_ROOT_PATH), address());
-            if (authenticators.isEmpty()) {
-                launch.warnOfMissingLogin(routes);
-            }
-            if (!connections.isShared() && !Plugins.hasSharedRegistry(settings)) {
-                jobs.warnOfLocalRegistry();
-            }
-        }
-        live.ifPresent(port -> port.started(this));
+        var plan = plan();
+        started = plan;
+        lifecycle.start(plan);
+        host.started(this, () -> report(plan));
         return this;
     }
 
-    /** Registers the services, and starts to check that their address can be reached. */
-    private void register(RunningParts parts) {
-        parts.announcement().register();
-        var isOverHttp = parts.arrivals().isEmpty() && !connections.isShared();
-        if (isOverHttp && Plugins.hasSharedRegistry(settings) && !services.isEmpty()) {
-            AddressCheck.begin(settings, ticker, parts.announcement().address(), () -> ready);
-        }
+    private ServerPlan plan() {
+        var network =
+                new ServerPlan.Network(
+                        connections.registry(),
+                        connections.engine(),
+                        connections.clients(),
+                        ticker);
+        return new ServerPlan(settings, network, services, filters);
+    }
+
+    private void report(ServerPlan plan) {
+        launch.started(
+                server.open().routes(), settings.get(HttpOptions.ROUTE_ROOT_PATH), address());
+        lifecycle.report(plan);
     }
 
     /**
@@ -513,44 +478,7 @@ public final class Application implements AutoCloseable, ServiceClients {
      * GDD_GRACE_TIMEOUT} by five seconds. A failed start prints the reason and exits with status 1.
      */
     public void run() {
-        if (live.isPresent()) {
-            runReplaceable();
-            return;
-        }
-        var signals =
-                launch.handleSignals(stopDelay().plus(settings.get(HttpOptions.GRACE_TIMEOUT)));
-        try {
-            start();
-        } catch (UncheckedIOException | ServiceException | IllegalArgumentException failure) {
-            signals.stop(1);
-            throw launch.failed(failure);
-        } catch (RuntimeException | Error unexpected) {
-            signals.stop(1);
-            signals.endProcessAfter(Thread.currentThread());
-            throw unexpected;
-        }
-        try {
-            signals.await();
-        } catch (InterruptedException stop) {
-            Thread.currentThread().interrupt();
-        }
-        try {
-            close();
-        } finally {
-            launch.ended(signals);
-        }
-    }
-
-    /** Runs until live reload replaces the code or the process ends. */
-    private void runReplaceable() {
-        start();
-        try {
-            stopped.await();
-        } catch (InterruptedException stop) {
-            Thread.currentThread().interrupt();
-        }
-        close();
-        launch.ended();
+        host.run(this, plan().stopLimit());
     }
 
     /**
@@ -559,11 +487,7 @@ public final class Application implements AutoCloseable, ServiceClients {
      * @throws IllegalStateException when the application was not started
      */
     public String address() {
-        var parts = running;
-        if (parts == null) {
-            throw new IllegalStateException("the application was not started");
-        }
-        return parts.server().address();
+        return server.open().port().address();
     }
 
     /** The advertised address of the server, without the root path. */
@@ -579,151 +503,19 @@ public final class Application implements AutoCloseable, ServiceClients {
      */
     @Override
     public synchronized void close() {
-        if (closed) {
-            return;
+        if (!lifecycle.isStopping()) {
+            lifecycle.stop(started == null ? plan() : started);
         }
-        closed = true;
-        ready = false;
-        stopTasks.run();
-        jobs.retire();
-        var grace = settings.get(HttpOptions.GRACE_TIMEOUT);
-        var endNanos = ticker.nanos() + stopDelay().plus(grace).toNanos();
-        var parts = running;
-        if (parts != null) {
-            parts.stop(stopDelay(), grace);
-        }
-        StopStep.run("jobs did not stop", () -> jobs.close(endNanos));
-        resources.flush();
-        connections.close();
-        resources.close();
-        stopped.countDown();
     }
 
-    /** No delay for a program that serves nothing, or whose newer code takes over at once. */
-    private Duration stopDelay() {
-        return services.isEmpty() || live.isPresent()
-                ? Duration.ZERO
-                : settings.get(HttpOptions.STOP_DELAY);
-    }
-
-    private void closeWithLog() {
-        close();
-        launch.ended();
-    }
-
-    private boolean isOpening() {
-        return running == null && !closed;
+    /** Whether the application is neither started nor closed. */
+    boolean isOpening() {
+        return !server.hasStarted() && !lifecycle.isStopping();
     }
 
     private void checkNotStarted() {
         if (!isOpening()) {
             throw new IllegalStateException("the application has already been started");
-        }
-    }
-
-    /** The view of the application that management extensions get. */
-    private final class View implements Surface.Mounted, NodeRecorder.Holder {
-
-        @Override
-        public Optional<NodeRecorder> recorder() {
-            return observers.recorder();
-        }
-
-        @Override
-        public Settings settings() {
-            return settings;
-        }
-
-        @Override
-        public List<Option<?>> options() {
-            return options;
-        }
-
-        @Override
-        public List<Routes> services() {
-            return List.copyOf(services);
-        }
-
-        @Override
-        public Roster roster() {
-            return connections.registry().roster();
-        }
-
-        @Override
-        public boolean ready() {
-            return ready;
-        }
-
-        @Override
-        public List<Check> checks() {
-            return List.copyOf(checks);
-        }
-
-        @Override
-        public List<Service> announced() {
-            var parts = running;
-            return parts == null ? List.of() : parts.announcement().services();
-        }
-
-        @Override
-        public void look(Check check) throws Exception {
-            var context = new Surroundings(check.limit(), connections.registry(), announced());
-            Caller.PROGRAM.call(
-                    () -> {
-                        check.inspection().look(context);
-                        return check;
-                    });
-        }
-
-        @Override
-        public List<Figure> figures() {
-            var all = new ArrayList<>(resources.metrics());
-            all.addAll(jobs.metrics());
-            all.addAll(admission.metrics());
-            all.addAll(shedding.metrics());
-            all.addAll(subscriptions.metrics());
-            return Figure.listOf(all);
-        }
-
-        @Override
-        public List<Surface.Subscribed> subscriptions() {
-            return subscriptions.open();
-        }
-
-        @Override
-        public List<StoredQueue> storedQueues() {
-            var all = new ArrayList<>(resources.storedQueues());
-            all.addAll(connections.broker().abandonedQueues());
-            return all;
-        }
-
-        @Override
-        public List<WorkerStatus> workers() {
-            var all = new ArrayList<>(connections.workers());
-            all.addAll(resources.workers());
-            all.addAll(jobs.workers());
-            all.addAll(subscriptions.failing());
-            return all;
-        }
-
-        @Override
-        public List<LoginScheme> logins() {
-            return DescribedLogin.schemes(authenticators);
-        }
-
-        @Override
-        public Optional<LogLevels> logLevels() {
-            return Optional.of(launch.logLevels());
-        }
-
-        @Override
-        public boolean live() {
-            return live.isPresent();
-        }
-
-        @Override
-        public Optional<String> problem() {
-            return live.flatMap(LivePort::problem);
         }
     }
 }

@@ -15,10 +15,10 @@ record DescribedLogin(LoginScheme published, Authenticator login) implements Aut
 
     private static final LoginScheme UNDESCRIBED = new LoginScheme("login", "", Map.of());
 
-    /** The schemes to publish; empty only if there is no authenticator. */
+    /** The schemes to publish for one or more authenticators; never empty. */
     static List<LoginScheme> schemes(List<Authenticator> logins) {
         var schemes = logins.stream().flatMap(each -> each.scheme().stream()).toList();
-        return schemes.isEmpty() && !logins.isEmpty() ? List.of(UNDESCRIBED) : schemes;
+        return schemes.isEmpty() ? List.of(UNDESCRIBED) : schemes;
     }
 
     @Override

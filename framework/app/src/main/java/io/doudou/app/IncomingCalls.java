@@ -12,6 +12,7 @@ import io.doudou.protocol.Protocol;
 import io.doudou.transport.Transport;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
@@ -43,6 +44,11 @@ final class IncomingCalls {
                 broker instanceof HttpBroker http
                         ? new Deliveries(http, enabled, threads.watch("deliveries"))
                         : enabled);
+    }
+
+    /** The names of the protocols that the port accepts. */
+    List<String> enabled() {
+        return protocols.enabled();
     }
 
     /** Whether callers in this protocol send the paths of routes, and so need the root path. */

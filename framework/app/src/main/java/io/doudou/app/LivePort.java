@@ -228,7 +228,7 @@ public final class LivePort implements AutoCloseable {
             if (next.isDone()) {
                 next = new CompletableFuture<>();
             }
-            server.replaceParts(parts.with(parts.dispatcher().holding(next)));
+            server.replaceParts(parts.with(new HoldingDispatcher(parts, next)));
         }
 
         void switchTo(ServerParts newer) {

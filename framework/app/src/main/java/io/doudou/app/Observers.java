@@ -1,5 +1,7 @@
 package io.doudou.app;
 
+import io.doudou.app.feature.Feature;
+import io.doudou.app.feature.ServerPlan;
 import io.doudou.broker.Listeners;
 import io.doudou.http.NodeRecorder;
 import io.doudou.http.Route;
@@ -13,14 +15,13 @@ import io.doudou.option.Settings;
 import io.doudou.process.Resources;
 import io.doudou.time.Ticker;
 
-import java.util.List;
 import java.util.Optional;
 
 /**
  * The observers of an application's work: the tracing that exports spans, and the recorder of the
  * console. Either may be missing. Set up by one thread.
  */
-final class Observers {
+final class Observers implements Feature {
 
     private final Optional<NodeRecorder> recorder;
     private volatile Optional<Tracing> tracing;
@@ -77,14 +78,21 @@ final class Observers {
         return recorder.isPresent() ? recorder.get().recorded(job) : job;
     }
 
-    void start(List<Routes> services, Settings settings) {
+    @Override
+    public void configure(ServerPlan plan) {
         if (recorder.isPresent()) {
-            recorder.get().start(services, settings.get(ApplicationOptions.SERVICE_NAME));
+            recorder.get()
+                    .start(plan.services(), plan.settings().get(ApplicationOptions.SERVICE_NAME));
+        }
+        if (tracing.isPresent()) {
+            plan.trace(
+                    route ->
+                            plan.managementRoutes().contains(route) ? Optional.empty() : of(route));
         }
     }
 
     /** The tracing of the requests of a route. */
-    Optional<Tracing> of(Route route) {
+    private Optional<Tracing> of(Route route) {
         return recorder.isPresent() ? Optional.of(recorder.get().requests(route)) : tracing;
     }
 

@@ -15,7 +15,7 @@ import io.doudou.registry.Node;
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
-import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -55,17 +55,14 @@ final class PublicAnnouncement implements ProtocolRequest {
     }
 
     /**
-     * The address with the stamp in its {@linkplain Node#metadata metadata}.
+     * The stamp, as {@linkplain Node#metadata metadata}.
      *
      * @param httpAddress the advertised address of the HTTP port
      */
-    AnnouncedAddress marked(AnnouncedAddress announced, String httpAddress) {
-        var metadata = new HashMap<>(announced.metadata());
-        metadata.put(PublicDocument.METADATA, stamp);
-        if (!announced.address().startsWith(httpAddress)) {
-            metadata.put(PublicDocument.METADATA_URL, httpAddress);
-        }
-        return new AnnouncedAddress(announced.address(), metadata);
+    Map<String, String> metadata(String registered, String httpAddress) {
+        return registered.startsWith(httpAddress)
+                ? Map.of(PublicDocument.METADATA, stamp)
+                : Map.of(PublicDocument.METADATA, stamp, PublicDocument.METADATA_URL, httpAddress);
     }
 
     private Response respond(Request request) throws IOException, MalformedJsonException {

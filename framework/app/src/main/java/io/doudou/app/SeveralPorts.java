@@ -12,11 +12,6 @@ import java.util.List;
  */
 record SeveralPorts(Listening services, List<HttpServer> managementServers) implements Listening {
 
-    /** The port of the management pages, for the registry. */
-    int managementPort() {
-        return managementServers.getFirst().port();
-    }
-
     @Override
     public String address() {
         return services.address();

@@ -1,13 +1,18 @@
 package io.doudou.app;
 
+import io.doudou.app.feature.Feature;
+import io.doudou.app.feature.ServerPlan;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.SubscriptionStatus;
 import io.doudou.figure.Metric;
 import io.doudou.http.Surface.Subscribed;
+import io.doudou.http.broker.HttpBroker;
 import io.doudou.task.WorkerStatus;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,13 +21,23 @@ import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 
 /** The subscriptions of an application. One thread starts and stops them; any may look. */
-final class Subscriptions {
+final class Subscriptions implements Feature {
 
+    private static final Logger LOG = System.getLogger(Application.class.getName());
+
+    private final Connections connections;
+    private final Supplier<Broker> tracedBroker;
     private final List<Listeners> listeners = new ArrayList<>();
     private final List<Subscribed> open = new CopyOnWriteArrayList<>();
+
+    Subscriptions(Connections connections, Supplier<Broker> tracedBroker) {
+        this.connections = connections;
+        this.tracedBroker = tracedBroker;
+    }
 
     void add(Listeners more) {
         listeners.add(more);
@@ -32,8 +47,20 @@ final class Subscriptions {
         return listeners.isEmpty();
     }
 
-    void begin(Broker broker) {
+    @Override
+    public void configure(ServerPlan plan) {
+        if (!isEmpty() && connections.broker() instanceof HttpBroker) {
+            plan.receiveEvents();
+        }
+    }
+
+    /**
+     * Before the node is ready, because a new queue would miss the events of the first requests.
+     */
+    @Override
+    public void start(ServerPlan plan) {
         for (var each : listeners) {
+            var broker = tracedBroker.get();
             for (var listener : each.list()) {
                 var queue = listener.terms().queue();
                 var subscription =
@@ -50,7 +77,8 @@ final class Subscriptions {
     }
 
     /** The subscriptions that make no progress, as health reports them. */
-    List<WorkerStatus> failing() {
+    @Override
+    public List<WorkerStatus> workerStatuses() {
         var failing = new ArrayList<WorkerStatus>();
         for (var each : open) {
             var status = each.subscription().status();
@@ -66,7 +94,8 @@ final class Subscriptions {
         return failing;
     }
 
-    List<Metric> metrics() {
+    @Override
+    public List<Metric> currentMetrics() {
         var metrics = new ArrayList<Metric>();
         metrics.addAll(
                 counters(
@@ -97,13 +126,25 @@ final class Subscriptions {
         return metrics;
     }
 
+    /** Takes at most half of the time, so a hanging receiver leaves some for requests. */
+    @Override
+    public void stop(Duration grace) throws InterruptedException {
+        var max = grace.dividedBy(2);
+        if (!end(max)) {
+            LOG.log(
+                    Level.WARNING,
+                    "messages were still being received after {0} ms; not waiting for them",
+                    max.toMillis());
+        }
+    }
+
     /**
      * Ends all subscriptions in parallel, because each waits for its running deliveries.
      *
      * @param max how long to wait; a slower receiver keeps running
      * @return whether all have ended
      */
-    boolean end(Duration max) throws InterruptedException {
+    private boolean end(Duration max) throws InterruptedException {
         var left = new CountDownLatch(open.size());
         for (var each : open) {
             Thread.ofVirtual().start(() -> end(each.subscription(), left));

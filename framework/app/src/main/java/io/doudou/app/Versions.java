@@ -7,7 +7,7 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
-import io.doudou.http.dispatch.GatewayMark;
+import io.doudou.http.dispatch.ForwardedMark;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -152,7 +152,7 @@ final class Versions {
 
         /** Through a gateway, only the public versions exist. */
         private boolean isVisible(Route route, FieldList headers) {
-            return GatewayMark.admits(headers, route, hasPublic);
+            return ForwardedMark.admits(headers, route, hasPublic);
         }
 
         private List<String> versionNames(FieldList headers) {

@@ -1,11 +1,11 @@
 package io.doudou.gateway;
 
-import io.doudou.app.gateway.GatewayHook;
 import io.doudou.codec.tree.Json;
 import io.doudou.gateway.forward.Forwarder;
 import io.doudou.gateway.forward.Router;
 import io.doudou.gateway.login.LoginRelay;
 import io.doudou.gateway.login.LoginStart;
+import io.doudou.gateway.port.GatewayFeature;
 import io.doudou.gateway.routing.GatewayRoutes;
 import io.doudou.gateway.site.DocsPage;
 import io.doudou.gateway.site.PublicDocument;
@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.Random;
 
 /** Joins the route table, the forwarder and the gateway's own content to one application. */
-final class Assembly implements GatewayHook {
+final class Assembly extends GatewayFeature {
 
     private final Settings settings;
     private final ManagementAccess management;

@@ -1,10 +1,10 @@
 package io.doudou.gateway;
 
-import io.doudou.app.gateway.GatewayHook;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.gateway.forward.Router;
 import io.doudou.gateway.login.LoginRelay;
+import io.doudou.gateway.port.GatewayFeature;
 import io.doudou.gateway.routing.GatewayRoutes;
 import io.doudou.gateway.routing.PublicService;
 import io.doudou.gateway.routing.Routing;
@@ -62,7 +62,7 @@ final class PublicTools {
 
     /** Opens the endpoint if it is enabled, and returns a router that leaves its paths to it. */
     static Router before(
-            Router router, GatewayHook.Parts parts, GatewayRoutes routes, LoginRelay login) {
+            Router router, GatewayFeature.Parts parts, GatewayRoutes routes, LoginRelay login) {
         var dispatcher = parts.server().dispatcher();
         var tools = new PublicTools(routes, login, dispatcher);
         var protocol = protocol();

@@ -1,10 +1,12 @@
 package io.doudou.http;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.broker.StoredQueue;
 import io.doudou.broker.Subscription;
 import io.doudou.figure.Figure;
 import io.doudou.health.Check;
+import io.doudou.health.LifecycleState;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.registry.Roster;
@@ -93,8 +95,20 @@ public interface Surface {
             return List.of();
         }
 
-        /** Whether the application is ready: false before the port is bound and while stopping. */
+        /** Whether the application is {@link LifecycleState#READY}. */
         boolean ready();
+
+        /** The state of the application. */
+        @Experimental
+        default LifecycleState state() {
+            return ready() ? LifecycleState.READY : LifecycleState.DRAINING;
+        }
+
+        /** The recorder of the console; empty if nothing is recorded. */
+        @Experimental
+        default Optional<NodeRecorder> recording() {
+            return Optional.empty();
+        }
 
         /** The health checks of the program, in the order in which they were added. */
         default List<Check> checks() {

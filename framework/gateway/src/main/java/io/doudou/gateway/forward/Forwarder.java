@@ -1,8 +1,8 @@
 package io.doudou.gateway.forward;
 
-import io.doudou.app.gateway.GatewayHook;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
+import io.doudou.gateway.port.GatewayFeature;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.dispatch.Dispatcher;
 import io.doudou.http.dispatch.Endpoint;
@@ -35,7 +35,7 @@ public final class Forwarder implements Fallback {
     private final Forwarding.Shared shared;
     private final long wholeBytesMax;
 
-    private Forwarder(GatewayHook.Parts parts, Registry nodes, Router router) {
+    private Forwarder(GatewayFeature.Parts parts, Registry nodes, Router router) {
         var settings = parts.settings();
         this.dispatcher = parts.server().dispatcher();
         this.router = router;
@@ -68,7 +68,7 @@ public final class Forwarder implements Fallback {
      *
      * @param nodes has the nodes of all destinations, at addresses without a path; never blocks
      */
-    public static Forwarder open(GatewayHook.Parts parts, Registry nodes, Router router) {
+    public static Forwarder open(GatewayFeature.Parts parts, Registry nodes, Router router) {
         var forwarder = new Forwarder(parts, nodes, router);
         forwarder.dispatcher.setFallback(forwarder);
         return forwarder;

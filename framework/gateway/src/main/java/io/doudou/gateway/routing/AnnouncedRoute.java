@@ -2,7 +2,7 @@ package io.doudou.gateway.routing;
 
 import io.doudou.call.HeaderList;
 import io.doudou.gateway.forward.Kind;
-import io.doudou.http.dispatch.GatewayMark;
+import io.doudou.http.dispatch.ForwardedMark;
 
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -24,8 +24,8 @@ record AnnouncedRoute(Claim claim, String mark, NodeChoice choice, NodeChoice so
         return new AnnouncedRoute(
                 claim,
                 claim.isGrpc()
-                        ? GatewayMark.PUBLIC
-                        : GatewayMark.of(
+                        ? ForwardedMark.PUBLIC
+                        : ForwardedMark.of(
                                 route.method(), route.path().substring(claim.root().length())),
                 NodeChoice.of(claim.members(), rules),
                 NodeChoice.of(sockets, rules));

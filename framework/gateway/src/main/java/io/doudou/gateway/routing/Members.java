@@ -1,6 +1,6 @@
 package io.doudou.gateway.routing;
 
-import io.doudou.app.gateway.GatewayHook;
+import io.doudou.gateway.port.GatewayFeature;
 import io.doudou.gateway.routing.Descriptions.Asking;
 import io.doudou.gateway.routing.Descriptions.NodeProcess;
 import io.doudou.http.dispatch.PublicDocument;
@@ -91,7 +91,7 @@ final class Members {
         var all = new ArrayList<Listed>();
         for (var version : versions) {
             for (var node : version.nodes()) {
-                if (!"true".equals(node.metadata().get(GatewayHook.METADATA))) {
+                if (!"true".equals(node.metadata().get(GatewayFeature.METADATA))) {
                     httpAddress(node).ifPresent(at -> all.add(listed(name, version, node, at)));
                 }
             }

@@ -2,7 +2,7 @@ package io.doudou.gateway.routing;
 
 import io.doudou.call.HeaderList;
 import io.doudou.gateway.forward.Kind;
-import io.doudou.http.dispatch.GatewayMark;
+import io.doudou.http.dispatch.ForwardedMark;
 import io.doudou.http.dispatch.Target;
 import io.doudou.http.text.Percent;
 
@@ -45,7 +45,7 @@ record PrefixRoute(Prefix prefix, String basePath, NodeChoice choice, boolean ke
                 || (!path.equals(rest) && ClosedPaths.isClosed(path))
                 || method.equals("TRACE")
                 || method.equals("CONNECT")) {
-            return new Routing.Refused(GatewayMark.unknownRoute(), "");
+            return new Routing.Refused(ForwardedMark.unknownRoute(), "");
         }
         var nodes = choice.nodes(headers, dice);
         if (nodes.isEmpty()) {
@@ -62,7 +62,7 @@ record PrefixRoute(Prefix prefix, String basePath, NodeChoice choice, boolean ke
                 (path.isEmpty() ? "/" : path) + query,
                 kind != Kind.GRPC && IDEMPOTENT.contains(method),
                 false,
-                GatewayMark.PREFIX,
+                ForwardedMark.PREFIX,
                 prefix.isKept() ? "" : prefix.path(),
                 keepsHost);
     }

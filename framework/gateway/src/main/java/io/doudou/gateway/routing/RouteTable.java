@@ -22,7 +22,7 @@ import java.util.function.IntSupplier;
  * <p>Paths are matched with the tree that servers use, and forwarded as they are spelled. Each verb
  * has its own tree, so that the {@code POST} of one service does not hide the {@code GET} of
  * another. Where a node would choose another route for a path, its {@link
- * io.doudou.http.dispatch.GatewayMark} check refuses the request.
+ * io.doudou.http.dispatch.ForwardedMark} check refuses the request.
  */
 final class RouteTable {
 

@@ -2,7 +2,7 @@ package io.doudou.gateway.forward;
 
 import io.doudou.app.Application;
 import io.doudou.app.Local;
-import io.doudou.app.gateway.GatewayHook;
+import io.doudou.gateway.port.GatewayFeature;
 import io.doudou.http.Access;
 import io.doudou.http.PausedTicker;
 import io.doudou.http.Route;
@@ -24,7 +24,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /** The data path alone: a gateway that forwards every request to the given addresses. */
-final class BareGateway implements GatewayHook {
+final class BareGateway extends GatewayFeature {
 
     private final Registry registry;
     private final Entry entry =

@@ -3,10 +3,8 @@ package io.doudou.http.dispatch;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.http.Body;
-import io.doudou.http.FieldList;
 import io.doudou.http.Handler;
 import io.doudou.http.Headers;
-import io.doudou.http.MediaType;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
@@ -17,23 +15,16 @@ import io.doudou.protocol.Head;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
 
 /**
  * Finds the handler of each request: that of a route, or one that refuses the request through the
  * same filters, so that it also has a request id and a line in the access log. Thread-safe.
  */
-public final class Dispatcher {
-
-    /** The largest body of a request that is held during a live reload. */
-    private static final int HELD_BYTES_MAX = 16 << 20;
+public class Dispatcher {
 
     /** The order of preference when several HTTP methods share a path. */
     private static final List<String> STREAMING_METHODS =
@@ -49,7 +40,6 @@ public final class Dispatcher {
     private final String root;
     private final String scheme;
     private final WatchedRoute refusals;
-    private final @Nullable Future<Dispatcher> next;
 
     /**
      * @param root the path in front of all routes
@@ -61,29 +51,20 @@ public final class Dispatcher {
             HandlerThreads threads,
             String root,
             String scheme) {
-        this(filters, threads, root, scheme, null);
-        routes.forEach(this::add);
-    }
-
-    private Dispatcher(
-            Filters filters,
-            HandlerThreads threads,
-            String root,
-            String scheme,
-            @Nullable Future<Dispatcher> next) {
         this.filters = filters;
         this.threads = threads;
         this.root = root;
         this.scheme = scheme;
         this.refusals = threads.watch("refusals");
-        this.next = next;
+        for (var route : routes) {
+            add(route);
+        }
     }
 
-    /** For live reload: a dispatcher that makes each request wait for the next dispatcher. */
-    public Dispatcher holding(Future<Dispatcher> nextDispatcher) {
-        var holding = new Dispatcher(filters, threads, root, scheme, nextDispatcher);
-        holding.protocols = protocols;
-        return holding;
+    /** Creates a dispatcher with the filters and protocols of another, and no routes. */
+    protected Dispatcher(Dispatcher other) {
+        this(List.of(), other.filters, other.threads, other.root, other.scheme);
+        protocols = other.protocols;
     }
 
     private void add(Route route) {
@@ -102,7 +83,7 @@ public final class Dispatcher {
     }
 
     /** Creates an endpoint within the filters of all routes, without adding it to the table. */
-    public Endpoint endpointFor(Route route) {
+    public final Endpoint endpointFor(Route route) {
         return new Endpoint(
                 route,
                 filters.around(route),
@@ -122,12 +103,12 @@ public final class Dispatcher {
                 true);
     }
 
-    /** Makes this the dispatcher of a gateway. Called before the first request. */
-    public void setFallback(Fallback gateway) {
-        fallback = gateway;
+    /** Sets the handler of requests that match no route. Called before the first request. */
+    public void setFallback(Fallback other) {
+        fallback = other;
     }
 
-    /** Null unless this is the dispatcher of a gateway. */
+    /** Null unless one was set. */
     public @Nullable Fallback fallback() {
         return fallback;
     }
@@ -163,7 +144,7 @@ public final class Dispatcher {
         protocols = others;
     }
 
-    /** Whether a gateway may reach one of its routes. */
+    /** Whether a forwarded request may reach one of its routes. */
     public boolean hasPublicRoutes() {
         return hasPublicRoutes;
     }
@@ -174,62 +155,21 @@ public final class Dispatcher {
     }
 
     /**
-     * The request in another protocol than HTTP with JSON; null when it belongs to none, or when a
-     * gateway has forwarded it and it calls no public method.
+     * The request in another protocol than HTTP with JSON; null when it belongs to none, or when it
+     * was forwarded and calls no public method.
      */
     public @Nullable ProtocolRequest protocolRequest(Head head) {
         var found = protocols.of(head);
         if (found == null) {
             return null;
         }
-        if (next != null) {
-            return new Held(found, head, next);
-        }
-        if (head.headers().get(GatewayMark.HEADER) == null) {
+        if (head.headers().get(ForwardedMark.HEADER) == null) {
             return found;
         }
         var route = found.forwardedRoute(this);
-        return route != null && GatewayMark.admits(head.headers(), route, hasPublicRoutes)
+        return route != null && ForwardedMark.admits(head.headers(), route, hasPublicRoutes)
                 ? found
                 : null;
-    }
-
-    /** A request that waits for a newer dispatcher, which then handles it. */
-    private record Held(ProtocolRequest original, Head head, Future<Dispatcher> nextDispatcher)
-            implements ProtocolRequest {
-
-        @Override
-        public Endpoint endpoint() {
-            var heldEndpoint = original.endpoint();
-            return new Endpoint(
-                    heldEndpoint.route(),
-                    this::handle,
-                    heldEndpoint.watched(),
-                    heldEndpoint.intake());
-        }
-
-        private Response handle(Request request) throws Exception {
-            var now = await(nextDispatcher).protocolRequest(head);
-            if (now == null) {
-                throw new Fault(501, "protocol.unknown", "The protocol is no longer enabled.");
-            }
-            return now.endpoint().chain().handle(request);
-        }
-
-        @Override
-        public OptionalLong timeoutNanos() {
-            return original.timeoutNanos();
-        }
-
-        @Override
-        public boolean isReconnecting() {
-            return original.isReconnecting();
-        }
-
-        @Override
-        public Response refused(Response problem) {
-            return original.refused(problem);
-        }
     }
 
     /**
@@ -238,27 +178,23 @@ public final class Dispatcher {
      * @throws Fault 400 when the path cannot be decoded
      */
     public RouteTable.Found find(String method, Target target) {
-        if (next != null) {
-            return held(method, target, next);
-        }
         var path = target.path();
         var found = table.find(method, path);
         return found != null ? found : unmatched(method, target, table.endpointsAt(path));
     }
 
     /**
-     * The endpoint for a request from the network. If a gateway has forwarded it, all but public
-     * routes are unknown.
+     * The endpoint for a request from the network. If it was forwarded, all but public routes are
+     * unknown.
      *
      * @throws Fault 400 when the path cannot be decoded
      */
     public RouteTable.Found find(String method, Target target, HeaderList headers) {
         var found = find(method, target);
-        return next != null
-                        || GatewayMark.admits(headers, found.endpoint().route(), hasPublicRoutes)
+        return ForwardedMark.admits(headers, found.endpoint().route(), hasPublicRoutes)
                         || redirectsToAdmitted(method, target, headers)
                 ? found
-                : refusing(method, target, GatewayMark.unknownRoute());
+                : refusing(method, target, ForwardedMark.unknownRoute());
     }
 
     private boolean redirectsToAdmitted(String method, Target target, HeaderList headers) {
@@ -266,46 +202,7 @@ public final class Dispatcher {
             return false;
         }
         var other = table.find(method, withOtherSlash(target).path());
-        return other != null && GatewayMark.admits(headers, other.endpoint().route(), true);
-    }
-
-    private RouteTable.Found held(String method, Target target, Future<Dispatcher> nextDispatcher) {
-        Handler handler = request -> await(nextDispatcher).handleHeld(method, target, request);
-        var produces = Optional.of(MediaType.ANY);
-        var route = new Route("", method, "", Optional.empty(), produces, handler);
-        var watched = threads.watch("held");
-        return new RouteTable.Found(
-                new Endpoint(route, handler, watched, Endpoint.Intake.STREAMED), Map.of());
-    }
-
-    private static Dispatcher await(Future<Dispatcher> nextDispatcher) throws InterruptedException {
-        try {
-            return nextDispatcher.get();
-        } catch (ExecutionException refused) {
-            throw refused.getCause() instanceof Fault fault
-                    ? fault
-                    : new IllegalStateException(refused);
-        }
-    }
-
-    /** Handles a request that waited in another dispatcher. */
-    private Response handleHeld(String method, Target target, Request held) throws Exception {
-        var found = find(method, target, FieldList.of(held.headers()));
-        var body =
-                found.endpoint().intake() == Endpoint.Intake.WHOLE ? readFully(held) : held.body();
-        var request = request(method, target, found, held.headers(), body, held.remoteAddress());
-        return found.endpoint().chain().handle(request);
-    }
-
-    private static Body readFully(Request held) throws IOException {
-        if (!(held.body() instanceof Body.Stream stream)) {
-            return held.body();
-        }
-        var bytes = stream.content().readNBytes(HELD_BYTES_MAX + 1);
-        if (bytes.length > HELD_BYTES_MAX) {
-            throw new Fault(413, "body.too-large", "The body is too large during a reload.");
-        }
-        return new Body.Bytes(bytes);
+        return other != null && ForwardedMark.admits(headers, other.endpoint().route(), true);
     }
 
     /**
@@ -324,7 +221,7 @@ public final class Dispatcher {
         }
         var other = withOtherSlash(target);
         if (other.path().isEmpty() || table.endpointsAt(other.path()) == null) {
-            return endpointWith(method, target, refusal(GatewayMark.unknownRoute()));
+            return endpointWith(method, target, refusal(ForwardedMark.unknownRoute()));
         }
         // Clients repeat a redirected POST as a GET without its body, if at all.
         return method.equals("GET") || method.equals("HEAD")

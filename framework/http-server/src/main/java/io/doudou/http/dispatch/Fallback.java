@@ -4,7 +4,7 @@ import io.doudou.protocol.Head;
 
 import org.jspecify.annotations.Nullable;
 
-/** Sees each request of a gateway first, and takes those that match no route. Thread-safe. */
+/** Sees each request first, and takes those that match no route. Thread-safe. */
 public interface Fallback {
 
     /**

@@ -70,7 +70,7 @@ public final class NestedCalls {
                 ("%s of %s calls itself without end: the stack overflowed after %d nested calls. A"
                                 + " client of a service that this program serves stays in the"
                                 + " process. To forward to other nodes, serve the routes under"
-                                + " another name with Routes.named, or run doudou gateway.")
+                                + " another name with Routes.named, or run doudou proxy.")
                         .formatted(method, service, deepest));
     }
 }

@@ -11,9 +11,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Matches paths against patterns, for the server and the gateway alike: one hash look-up for a
- * fixed path, a walk along the segments for one with variables. A fixed segment wins over a
- * variable. Immutable once filled.
+ * Matches paths against patterns, for the server and the proxy alike: one hash look-up for a fixed
+ * path, a walk along the segments for one with variables. A fixed segment wins over a variable.
+ * Immutable once filled.
  *
  * @param <T> the value of a pattern
  */

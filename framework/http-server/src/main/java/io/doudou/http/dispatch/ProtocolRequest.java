@@ -29,7 +29,7 @@ public interface ProtocolRequest {
     }
 
     /**
-     * The method of a service that it calls, if a gateway may forward this protocol; else null.
+     * The method of a service that it calls, if a proxy may forward this protocol; else null.
      *
      * @param dispatcher finds the route for a protocol that calls by path
      */

@@ -38,7 +38,7 @@ public final class ToolDocument {
     }
 
     /**
-     * The entries of the public tools, each with its access rule, so that a gateway can list them.
+     * The entries of the public tools, each with its access rule, so that a proxy can list them.
      */
     public static List<Json> ofPublic(Routes routes) {
         var entries = new ArrayList<Json>();

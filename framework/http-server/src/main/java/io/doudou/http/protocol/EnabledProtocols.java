@@ -82,7 +82,7 @@ public final class EnabledProtocols implements RequestProtocols {
         }
 
         /**
-         * A gateway forwards two kinds of protocols: one that it upgrades to, and one that it sends
+         * A proxy forwards two kinds of protocols: one that it upgrades to, and one that it sends
          * over HTTP/2. A protocol's own routes, such as reflection, have no procedure.
          */
         @Override

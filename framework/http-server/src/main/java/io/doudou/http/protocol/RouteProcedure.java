@@ -15,7 +15,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.dispatch.Dispatcher;
 import io.doudou.http.dispatch.Endpoint;
-import io.doudou.http.dispatch.GatewayMark;
+import io.doudou.http.dispatch.ForwardedMark;
 import io.doudou.http.dispatch.RouteTable;
 import io.doudou.http.dispatch.Target;
 import io.doudou.http.items.ItemFormat;
@@ -100,8 +100,8 @@ record RouteProcedure(
     @Override
     public Outcome call(Call call) throws Exception {
         // The dispatcher has checked this, but a protocol may choose its procedure later.
-        if (!GatewayMark.admits(call.headers(), endpoint.route(), false)) {
-            throw GatewayMark.unknownRoute();
+        if (!ForwardedMark.admits(call.headers(), endpoint.route(), false)) {
+            throw ForwardedMark.unknownRoute();
         }
         var request = match == null ? request(call) : request(match, call);
         return outcome(endpoint.chain().handle(request));

@@ -50,7 +50,7 @@ final class BodySender {
     /** The smallest buffer that a body is read into. */
     private static final int READ_MIN = 1 << 10;
 
-    /** The same for a gateway, which may have thousands of silent streams. */
+    /** The same for a proxy, which may have thousands of silent streams. */
     private static final int SMALL_READ_MIN = 256;
 
     private static final long NEVER = Long.MAX_VALUE;

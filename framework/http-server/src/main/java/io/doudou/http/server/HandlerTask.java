@@ -38,7 +38,7 @@ record HandlerTask(
     /** A response in memory up to this size is sent in one piece. */
     private static final int WHOLE_BYTES_MAX = 256 << 10;
 
-    /** The memory of a stream that a gateway passes on, which counts its buffered bytes itself. */
+    /** The memory of a stream that a proxy passes on, which counts its buffered bytes itself. */
     private static final int RELAYED_BYTES = 2 << 10;
 
     private static final Logger LOG = System.getLogger(HandlerTask.class.getName());
@@ -166,7 +166,7 @@ record HandlerTask(
 
     /**
      * A virtual thread keeps the memory of the deepest stack on which it has waited. For a stream
-     * that a gateway passes on, that is much of what it costs for hours.
+     * that a proxy passes on, that is much of what it costs for hours.
      */
     private static void copyOnNewThread(
             ServerExchange exchange,

@@ -8,7 +8,7 @@ import io.netty.buffer.ByteBuf;
  */
 public interface TunnelProtocol {
 
-    /** Why the gateway ends a tunnel. */
+    /** Why the proxy ends a tunnel. */
     enum Ending {
         LOGIN_ENDED,
         SERVER_STOPS

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import java.io.InputStream;
 import java.util.function.BooleanSupplier;
 
-/** A marker body for the response with which a node has accepted an upgrade through a gateway. */
+/** A marker body for the response with which a node has accepted an upgrade through a proxy. */
 public final class Upgraded extends InputStream {
 
     private final SwitchedConnection node;

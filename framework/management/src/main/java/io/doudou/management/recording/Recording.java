@@ -1,6 +1,5 @@
 package io.doudou.management.recording;
 
-import io.doudou.http.NodeRecorder;
 import io.doudou.http.Surface;
 import io.doudou.time.Ticker;
 
@@ -29,11 +28,7 @@ public final class Recording {
 
     /** The recording of an application. */
     public static Recording of(Surface.Mounted application) {
-        return new Recording(
-                application,
-                application instanceof NodeRecorder.Holder holder
-                        ? holder.recorder().map(Recorder.class::cast)
-                        : Optional.empty());
+        return new Recording(application, application.recording().map(Recorder.class::cast));
     }
 
     /** Whether spans and traffic are recorded. If not, only services and load are known. */

@@ -5,15 +5,15 @@ import io.doudou.fault.Fault;
 import io.doudou.http.Route;
 
 /**
- * The header that a gateway sets on every request that it forwards. A node serves such a request
- * only with a public route.
+ * The header that a proxy sets on every request that it forwards. A node serves such a request only
+ * with a public route.
  *
- * <p>The gateway cannot decide this alone. It knows only the public routes, so its {@code
+ * <p>The proxy cannot decide this alone. It knows only the public routes, so its {@code
  * /users/{id}} also matches the node's private {@code /users/export}; and a node may have been
  * replaced since it described itself. The header only takes rights away, so it needs no proof of
  * its origin.
  */
-public final class GatewayMark {
+public final class ForwardedMark {
 
     public static final String HEADER = "Doudou-Gateway";
 
@@ -23,7 +23,7 @@ public final class GatewayMark {
     /** The request has matched a prefix, by which an operator publishes a whole service. */
     public static final String PREFIX = "prefix";
 
-    private GatewayMark() {}
+    private ForwardedMark() {}
 
     /**
      * Whether a route may serve a request.
@@ -45,7 +45,7 @@ public final class GatewayMark {
     }
 
     /**
-     * The mark of a request that the gateway has matched to this route. The gateway has applied the
+     * The mark of a request that the proxy has matched to this route. The proxy has applied the
      * access rule of that route, so no other one may serve the request, not even a public one.
      *
      * @param path without the root path; the names of its variables do not matter

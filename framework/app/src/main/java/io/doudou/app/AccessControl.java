@@ -1,0 +1,90 @@
+package io.doudou.app;
+
+import io.doudou.app.feature.Feature;
+import io.doudou.app.feature.ServerPlan;
+import io.doudou.figure.Metric;
+import io.doudou.http.Access;
+import io.doudou.http.AccessOptions;
+import io.doudou.http.Authenticator;
+import io.doudou.http.Route;
+import io.doudou.http.dispatch.Admission;
+import io.doudou.option.Option;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Applies the logins, the default access rule and the rate limits of a program to its server. */
+final class AccessControl implements Feature {
+
+    private final List<Authenticator> authenticators = new ArrayList<>();
+    private final List<Option<?>> options;
+    private final CallCredentials credentials;
+    private final Launch launch;
+
+    private volatile Admission admission = Admission.open();
+
+    /**
+     * @param options those of the modules on the class path
+     */
+    AccessControl(List<Option<?>> options, CallCredentials credentials, Launch launch) {
+        this.options = options;
+        this.credentials = credentials;
+        this.launch = launch;
+    }
+
+    void add(Authenticator authenticator) {
+        credentials.enableForwarding();
+        authenticators.add(authenticator);
+    }
+
+    @Override
+    public void configure(ServerPlan plan) {
+        var settings = plan.settings();
+        if (authenticators.isEmpty()) {
+            refuseIncompleteLogin(plan);
+        }
+        // A program that forwards may call any service, so no name in a list is suspicious.
+        if (credentials.isEnabled() && plan.forwarding().isEmpty()) {
+            credentials.checkLists(plan.services());
+        }
+        admission = Admission.of(authenticators, settings, plan.network().ticker());
+        plan.admit(
+                admission,
+                authenticators.isEmpty() ? List.of() : DescribedLogin.schemes(authenticators));
+        if (admission.isEnabled()) {
+            var defaultAccess =
+                    authenticators.isEmpty()
+                            ? Access.ANYONE
+                            : settings.get(AccessOptions.DEFAULT).access();
+            plan.changeServices(routes -> routes.allowing(defaultAccess));
+        }
+    }
+
+    private void refuseIncompleteLogin(ServerPlan plan) {
+        LoginCheck.withoutLogin(plan.settings(), options, plan.services());
+        if (plan.forwarding().isPresent()) {
+            LoginCheck.withoutLogin(
+                    plan.settings(),
+                    options,
+                    () -> Optional.of("every public method without an access rule"));
+        }
+    }
+
+    @Override
+    public void report(ServerPlan plan) {
+        if (authenticators.isEmpty()) {
+            var routes = new ArrayList<Route>();
+            for (var service : plan.services()) {
+                routes.addAll(service.list());
+            }
+            routes.addAll(plan.managementRoutes());
+            launch.warnOfMissingLogin(routes);
+        }
+    }
+
+    @Override
+    public List<Metric> currentMetrics() {
+        return admission.metrics();
+    }
+}

@@ -1,0 +1,39 @@
+package io.doudou.app;
+
+import io.doudou.app.feature.Feature;
+
+import java.time.Duration;
+import java.util.Optional;
+
+/** The process around an application, which decides how long that runs. */
+sealed interface Host extends Feature permits OwnProcess, LiveReload {
+
+    /** The host of the calling program. */
+    static Host current(Launch launch) {
+        var port = LivePort.current();
+        return port.isPresent() ? new LiveReload(port.get(), launch) : new OwnProcess(launch);
+    }
+
+    /** Takes care of an application that {@code main} has created, and may never start. */
+    default void watchMain(Application application) {}
+
+    /** Starts the application, and blocks until it has stopped. */
+    void run(Application application, Duration stopLimit);
+
+    /**
+     * Notes the end of a start.
+     *
+     * @param report logs the banner, the routes and warnings
+     */
+    void started(Application application, Runnable report);
+
+    /** Whether newer code may replace the application in this process. */
+    default boolean replacesCode() {
+        return false;
+    }
+
+    /** The reason why the latest code does not run. */
+    default Optional<String> problem() {
+        return Optional.empty();
+    }
+}

@@ -1,0 +1,69 @@
+package io.doudou.app;
+
+import io.doudou.app.feature.Feature;
+import io.doudou.app.feature.ServerPlan;
+import io.doudou.process.StopStep;
+import io.doudou.registry.Service;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Keeps the services of this node in the registry, from the opening of the port to the stop. */
+final class Registration implements Feature {
+
+    private final Server server;
+    private final Connections connections;
+    private final Lifecycle lifecycle;
+    private final RandomGenerator random;
+
+    private volatile @Nullable Announcement announcement;
+
+    Registration(
+            Server server, Connections connections, Lifecycle lifecycle, RandomGenerator random) {
+        this.server = server;
+        this.connections = connections;
+        this.lifecycle = lifecycle;
+        this.random = random;
+    }
+
+    /** Registers the services, and starts to check that their address can be reached. */
+    @Override
+    public void start(ServerPlan plan) {
+        var settings = plan.settings();
+        var services = Announcement.named(plan.services(), settings);
+        var open = server.open();
+        announcement =
+                new Announcement(
+                        settings, connections.registry(), services, open.address(), random);
+        announcement.register();
+        var isOverHttp = open.arrivals().isEmpty() && !connections.isShared();
+        if (isOverHttp && isShared(plan) && !services.isEmpty()) {
+            AddressCheck.begin(
+                    settings,
+                    plan.network().ticker(),
+                    announcement.address(),
+                    () -> !lifecycle.isStopping());
+        }
+    }
+
+    /** Whether other applications see the registry. */
+    boolean isShared(ServerPlan plan) {
+        return connections.isShared() || Plugins.hasSharedRegistry(plan.settings());
+    }
+
+    /** The services as this node has registered them. */
+    List<Service> services() {
+        return announcement == null ? List.of() : announcement.services();
+    }
+
+    /** Leaves the registry, and gives callers and load balancers the time to notice. */
+    @Override
+    public void retire(ServerPlan plan) throws InterruptedException {
+        if (announcement != null) {
+            StopStep.run("cannot deregister from the registry", announcement::deregister);
+            server.keepServing(plan.stopDelay());
+        }
+    }
+}

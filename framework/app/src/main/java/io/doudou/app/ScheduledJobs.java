@@ -1,0 +1,86 @@
+package io.doudou.app;
+
+import io.doudou.app.feature.Feature;
+import io.doudou.app.feature.ServerPlan;
+import io.doudou.figure.Metric;
+import io.doudou.jobs.Jobs;
+import io.doudou.task.WorkerStatus;
+import io.doudou.time.Ticker;
+
+import org.jspecify.annotations.Nullable;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.random.RandomGenerator;
+
+/** Runs the jobs of a program, from the end of its start to its stop. */
+final class ScheduledJobs implements Feature {
+
+    private final Ticker ticker = Ticker.system();
+    private final Registration registration;
+    private final RandomGenerator random;
+
+    // Null in a program without jobs and leases, which loads none of their classes.
+    private volatile @Nullable Jobs jobs;
+    private long endNanos;
+
+    ScheduledJobs(Registration registration, RandomGenerator random) {
+        this.registration = registration;
+        this.random = random;
+    }
+
+    /** The jobs, to add to before the start. */
+    Jobs all() {
+        if (jobs == null) {
+            jobs = new Jobs(ticker, random);
+        }
+        return jobs;
+    }
+
+    @Override
+    public void configure(ServerPlan plan) {
+        if (jobs != null) {
+            jobs.check(!plan.services().isEmpty());
+        }
+    }
+
+    @Override
+    public void ready(ServerPlan plan) {
+        if (jobs != null) {
+            jobs.begin(plan.network().registry(), registration.services());
+        }
+    }
+
+    @Override
+    public void report(ServerPlan plan) {
+        if (jobs != null && !registration.isShared(plan)) {
+            jobs.warnOfLocalRegistry();
+        }
+    }
+
+    /** The time of the last runs counts from here, however long the registry takes to respond. */
+    @Override
+    public void retire(ServerPlan plan) {
+        if (jobs != null) {
+            jobs.retire();
+            endNanos = ticker.nanos() + plan.stopLimit().toNanos();
+        }
+    }
+
+    @Override
+    public void stop(Duration grace) throws InterruptedException {
+        if (jobs != null) {
+            jobs.close(endNanos);
+        }
+    }
+
+    @Override
+    public List<Metric> currentMetrics() {
+        return jobs == null ? List.of() : jobs.metrics();
+    }
+
+    @Override
+    public List<WorkerStatus> workerStatuses() {
+        return jobs == null ? List.of() : jobs.workers();
+    }
+}

@@ -1,0 +1,95 @@
+package io.doudou.gateway.port;
+
+import io.doudou.app.feature.Feature;
+import io.doudou.app.feature.PortRole;
+import io.doudou.app.feature.ServerPlan;
+import io.doudou.health.Resource;
+import io.doudou.http.LoginScheme;
+import io.doudou.http.Route;
+import io.doudou.http.client.Clients;
+import io.doudou.http.loop.Engine;
+import io.doudou.http.server.ServerParts;
+import io.doudou.option.Settings;
+import io.doudou.registry.Registry;
+import io.doudou.time.Ticker;
+
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Turns the application that {@code use}s it into a gateway. The port of such an application is
+ * public, so it accepts neither other protocols nor event deliveries for the application itself.
+ */
+public abstract class GatewayFeature implements Feature, Resource {
+
+    /** The key of node metadata that is {@code true} on every node of a gateway. */
+    public static final String METADATA = "gateway";
+
+    /**
+     * The parts of the application that a gateway builds on.
+     *
+     * @param logins empty if callers cannot log in
+     * @param hasFilters whether the program has added filters
+     */
+    public record Parts(
+            Settings settings,
+            Registry registry,
+            Engine engine,
+            Clients clients,
+            ServerParts server,
+            List<LoginScheme> logins,
+            boolean hasFilters,
+            Ticker ticker) {}
+
+    /** Whether a route of a management extension may be on the public port. */
+    public abstract boolean isPublic(Route management);
+
+    /**
+     * Takes over the requests that match no route. Called once, before the port opens.
+     *
+     * @throws IllegalArgumentException if a setting is invalid
+     */
+    public abstract void open(Parts parts);
+
+    @Override
+    public final void configure(ServerPlan plan) {
+        plan.forward(new PublicPort(this, plan));
+    }
+
+    private record PublicPort(GatewayFeature gateway, ServerPlan plan) implements PortRole {
+
+        /** Rate limits may name other routes, which come and go. */
+        @Override
+        public List<Route> routes(List<Route> served, List<Route> management) {
+            return Stream.concat(served.stream(), management.stream().filter(gateway::isPublic))
+                    .toList();
+        }
+
+        @Override
+        public void open(ServerParts server) {
+            if (plan.receivesEvents()) {
+                throw new IllegalArgumentException(
+                        "a gateway cannot subscribe with GDD_BROKER=http, because its port is"
+                                + " public; subscribe in a service, or choose another broker");
+            }
+            var network = plan.network();
+            gateway.open(
+                    new Parts(
+                            plan.settings(),
+                            network.registry(),
+                            network.engine(),
+                            network.clients(),
+                            server,
+                            plan.logins(),
+                            !plan.filters().isEmpty(),
+                            network.ticker()));
+        }
+
+        @Override
+        public Map<String, String> metadata(String registered, Supplier<String> http) {
+            return Map.of(METADATA, "true");
+        }
+    }
+}
