@@ -104,8 +104,8 @@ record ApplicationView(
     @Override
     public List<StoredQueue> storedQueues() {
         var all = new ArrayList<>(resources.all().storedQueues());
-all.addAll(connections.broker().abandonedQueues());
-return all;
+        all.addAll(connections.broker().abandonedQueues());
+        return all;
     }
 
     @Override

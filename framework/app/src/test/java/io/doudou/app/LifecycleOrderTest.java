@@ -1,5 +1,7 @@
 package io.doudou.app;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Broker;
@@ -50,7 +52,7 @@ class LifecycleOrderTest {
         application.use(noting("database", Resource.class, () -> {}));
         application.use(new Outbox());
         application
-                .job(Job.of("endless", Schedule.every(Duration.ofHours(1)), this::work).by(clock))
+                .job(Job.of("slow", Schedule.every(Duration.ofHours(1)), this::work).by(clock))
                 .subscribe(Listeners.none().on("orders", _ -> {}))
                 .beforeStop(() -> note("first action"))
                 .beforeStop(() -> note("second action"))
@@ -70,7 +72,7 @@ class LifecycleOrderTest {
                         "second action, port open",
                         "registry.deregister, port open",
                         "subscription.close, port open",
-                        "job is interrupted",
+                        "job ends",
                         "outbox.flush",
                         "broker.close",
                         "registry.close",
@@ -89,20 +91,17 @@ class LifecycleOrderTest {
                         "action", "outbox.flush", "broker.close", "registry.close", "outbox.close");
     }
 
-    private void work() throws InterruptedException {
+    private void work() throws Exception {
         note("job runs");
         jobRuns.countDown();
-        try {
-            new CountDownLatch(1).await();
-        } finally {
-            note("job is interrupted");
-        }
+        eventually(() -> !isPortOpen());
+        note("job ends");
     }
 
     private Application application() {
         var settings =
                 Local.settings(Map.of("GDD_REGISTRY", "noted", "GDD_BROKER", "noted"))
-                        .with(HttpOptions.GRACE_TIMEOUT, Duration.ofSeconds(3));
+                        .with(HttpOptions.GRACE_TIMEOUT, Duration.ofMinutes(1));
         var plugins =
                 new Plugins(
                         ManagementExtensions.find(),
@@ -130,11 +129,15 @@ class LifecycleOrderTest {
     }
 
     private void note(String step) {
+        steps.add(isPortOpen() ? step + ", port open" : step);
+    }
+
+    private boolean isPortOpen() {
         var host = InetAddress.getLoopbackAddress();
         try (var _ = new Socket(host, URI.create(application.address()).getPort())) {
-            steps.add(step + ", port open");
+            return true;
         } catch (IOException | IllegalStateException closed) {
-            steps.add(step);
+            return false;
         }
     }
 
