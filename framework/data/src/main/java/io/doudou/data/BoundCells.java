@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.Arrays;
+import java.util.Map;
 
 /** Binds a record's values to a statement that uses only some of the columns. */
 final class BoundCells extends Cells {
@@ -18,6 +19,7 @@ final class BoundCells extends Cells {
     private int row;
     private boolean isAltered;
     private boolean isLookup;
+    private Map<Column<?>, String> documents = Map.of();
 
     /**
      * The parameters of a statement.
@@ -48,6 +50,12 @@ final class BoundCells extends Cells {
         return this;
     }
 
+    /** Binds these documents instead of the record's values: see {@link JsonUpdate}. */
+    BoundCells with(Map<Column<?>, String> merged) {
+        documents = merged;
+        return this;
+    }
+
     private int nextParameter() {
         int parameter = parameters[next++];
         return parameter == 0 ? 0 : parameter + row * rowWidth;
@@ -62,6 +70,8 @@ final class BoundCells extends Cells {
             column.check(value);
             if (value == null) {
                 statement.setNull(parameter, column.type().jdbcType(dialect));
+            } else if (column.type() instanceof JsonType && documents.containsKey(column)) {
+                JsonType.VERBATIM.set(statement, parameter, documents.get(column), dialect);
             } else {
                 if (dialect == Dialect.SQLITE) {
                     column.checkRounding(value);

@@ -30,6 +30,9 @@ import java.util.Optional;
  * <p>Methods that write a record return it as it was stored, so it equals the result of {@link
  * #get}.
  *
+ * <p>Updates keep the members of a JSON column that its record does not have, such as those of a
+ * newer version of the program.
+ *
  * <p>On failure, methods throw a {@link DatabaseException} whose subclass indicates how to recover,
  * or a {@link ValueRefused} before the statement is sent.
  *
@@ -53,7 +56,7 @@ public abstract class Dao<R, K> {
     protected Dao(Database database, String table, Column<?>... columns) {
         this.database = database;
         this.sql = new TableSql(database.dialect(), table, List.of(columns));
-        this.rows = new KeyedRows<>(database, sql, this);
+        this.rows = new KeyedRows<>(database, sql, this, Map.of());
         this.inserts = new RowInserts<>(rows);
         this.updates = new RowUpdates<>(rows, inserts);
     }

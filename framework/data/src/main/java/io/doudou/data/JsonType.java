@@ -3,6 +3,9 @@ package io.doudou.data;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
+import io.doudou.data.JsonTree.Constant;
+import io.doudou.data.JsonTree.Leaf;
+import io.doudou.data.JsonTree.Members;
 import io.doudou.fault.Problems;
 
 import org.jooq.DataType;
@@ -14,9 +17,18 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Types;
+import java.util.Optional;
 
 /** Stores records, lists and maps as JSON: in the database's JSON type, or else as text. */
 final class JsonType<T> extends ColumnType<T> {
+
+    /** Writes a document that is JSON already. */
+    static final JsonType<String> VERBATIM =
+            new JsonType<>(
+                    String.class,
+                    JsonCodec.of(
+                            JsonReader::string,
+                            (out, json) -> out.raw(json.getBytes(StandardCharsets.UTF_8))));
 
     private static final String DOCUMENT = "the document";
 
@@ -30,12 +42,16 @@ final class JsonType<T> extends ColumnType<T> {
 
     @Override
     @Nullable T get(ResultSet resultSet, int index, Dialect dialect) throws SQLException {
-        // H2 returns the document as bytes; reading it as a string would quote it again.
-        var json =
-                dialect == Dialect.H2
-                        ? resultSet.getBytes(index)
-                        : bytes(resultSet.getString(index));
+        var json = document(resultSet, index, dialect);
         return json == null ? null : read(json);
+    }
+
+    static byte @Nullable [] document(ResultSet resultSet, int index, Dialect dialect)
+            throws SQLException {
+        // H2 returns the document as bytes; reading it as a string would quote it again.
+        return dialect == Dialect.H2
+                ? resultSet.getBytes(index)
+                : bytes(resultSet.getString(index));
     }
 
     private static byte @Nullable [] bytes(@Nullable String text) {
@@ -61,6 +77,44 @@ final class JsonType<T> extends ColumnType<T> {
                             .formatted(type.getSimpleName(), first.name(), first.detail()));
         }
         return value;
+    }
+
+    /** Whether the value has a record or a constant; a list of strings, for example, has none. */
+    boolean canKeepUnknown(T value) {
+        return JsonTree.of(codec, value)
+                .parts()
+                .anyMatch(
+                        part ->
+                                part instanceof Constant
+                                        || (part instanceof Members members && !members.isMap()));
+    }
+
+    /**
+     * The document for a value, with the parts of the stored one that this program does not know;
+     * empty if there are none.
+     *
+     * @throws UnfitValue if it is not certain where they belong
+     */
+    Optional<String> merged(byte[] stored, T value) {
+        // A document that cannot be read is not being written back, but replaced on purpose.
+        var old = known(stored).map(known -> new StoredJson("$", JsonTree.parse(stored), known));
+        var unknown = old.flatMap(StoredJson::firstUnknown);
+        if (unknown.isEmpty()) {
+            return Optional.empty();
+        }
+        var merged = JsonMerge.of(old.orElseThrow(), JsonTree.of(codec, value)).json();
+        if (!known(merged).equals(known(write(value)))) {
+            throw JsonMerge.uncertain(unknown.get() + " does not fit the new value");
+        }
+        return Optional.of(new String(merged, StandardCharsets.UTF_8));
+    }
+
+    private Optional<JsonTree> known(byte[] json) {
+        try {
+            return Optional.ofNullable(read(json)).map(value -> JsonTree.of(codec, value));
+        } catch (SQLException unreadable) {
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -92,11 +146,19 @@ final class JsonType<T> extends ColumnType<T> {
             if (json[at] == (byte) 0xef
                     && json[at + 1] == (byte) 0xbf
                     && json[at + 2] == (byte) 0xbd) {
-                codec.write(new JsonStrings(text -> ValueChecks.text(text, Dialect.H2)), value);
+                JsonTree.of(codec, value).parts().forEach(JsonType::checkTexts);
                 break;
             }
         }
         return json;
+    }
+
+    private static void checkTexts(JsonTree part) {
+        if (part instanceof Members members) {
+            members.byName().keySet().forEach(name -> ValueChecks.text(name, Dialect.H2));
+        } else if (part instanceof Leaf(String text)) {
+            ValueChecks.text(text, Dialect.H2);
+        }
     }
 
     @Override

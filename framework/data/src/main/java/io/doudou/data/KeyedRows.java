@@ -16,8 +16,13 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Runs the statements of one table whose parameters are a key or a record. Thread-safe. */
-record KeyedRows<R, K>(Database database, TableSql sql, Dao<R, K> dao) {
+/**
+ * Runs the statements of one table whose parameters are a key or a record. Thread-safe.
+ *
+ * @param documents written instead of the record's values: see {@link JsonUpdate}
+ */
+record KeyedRows<R, K>(
+        Database database, TableSql sql, Dao<R, K> dao, Map<Column<?>, String> documents) {
 
     /** The number of rows that one statement reloads; SQLite limits the depth of a condition. */
     private static final int RELOADED_MAX = 200;
@@ -35,9 +40,40 @@ record KeyedRows<R, K>(Database database, TableSql sql, Dao<R, K> dao) {
         if (database.dialect() != Dialect.SQLITE) {
             return query(sql.get().forUpdate(), key);
         }
-        // SQLite has one lock for all writers, which any change takes, even one of no rows.
-        run(sql.updateNothing(), (statement, _) -> statement.executeUpdate());
+        lockSqlite();
         return get(key);
+    }
+
+    /** SQLite has one lock for all writers, which any change takes, even one of no rows. */
+    private void lockSqlite() {
+        run(sql.updateNothing(), (statement, _) -> statement.executeUpdate());
+    }
+
+    /** Locks the matching row, and returns statements that keep the unknown parts of its JSON. */
+    KeyedRows<R, K> merging(JsonUpdate update, List<Column<?>> matchColumns, R row) {
+        if (database.dialect() == Dialect.SQLITE) {
+            lockSqlite();
+        }
+        return run(
+                sql.lockBy(matchColumns, update.columns()),
+                (statement, cells) -> {
+                    dao.write(row, cells);
+                    try (var found = statement.executeQuery()) {
+                        return new KeyedRows<>(
+                                database, sql, dao, update.merged(found, database.dialect()));
+                    }
+                });
+    }
+
+    boolean exists(List<Column<?>> matchColumns, R row) {
+        return run(
+                sql.getBy(matchColumns),
+                (statement, cells) -> {
+                    dao.write(row, cells);
+                    try (var found = statement.executeQuery()) {
+                        return found.next();
+                    }
+                });
     }
 
     private Optional<R> query(Statement query, K key) {
@@ -198,7 +234,7 @@ record KeyedRows<R, K>(Database database, TableSql sql, Dao<R, K> dao) {
                         var cells =
                                 new BoundCells(
                                         prepared, database.dialect(), statement.parameters());
-                        return execution.of(prepared, cells);
+                        return execution.of(prepared, cells.with(documents));
                     }
                 });
     }

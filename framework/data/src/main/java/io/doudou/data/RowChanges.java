@@ -45,16 +45,46 @@ record RowChanges<R>(
 
     /** Sets the matching rows to a record's values, except the key, and increments the version. */
     int update(Condition where, R row, boolean isPresentOnly) {
-        return database.changing(() -> updateNow(where, row, isPresentOnly));
+        var json = sql.updatesJson() ? JsonUpdate.of(writer, row) : null;
+        if (json == null || json.columns().isEmpty()) {
+            return database.changing(() -> updateNow(where, row, isPresentOnly, Map.of()));
+        }
+        return database.transaction(
+                () -> updateNow(where, row, isPresentOnly, merged(json, where)));
     }
 
-    private int updateNow(Condition where, R row, boolean isPresentOnly) {
+    private Map<Column<?>, String> merged(JsonUpdate json, Condition where) {
+        var jooq = database.jooqOfDaos();
+        var query =
+                jooq.select(json.columns().stream().map(this::field).toList())
+                        .from(table)
+                        .where(where);
+        var locking =
+                switch (database.dialect()) {
+                    case POSTGRES -> query.forNoKeyUpdate();
+                    case H2, MARIADB, MYSQL -> query.forUpdate();
+                    case SQLITE -> {
+                        jooq.execute(sql.updateNothing().sql());
+                        yield query;
+                    }
+                };
+        try (var rows = locking.fetchSize(database.dialect().fetchSize()).fetchLazy()) {
+            return json.merged(Objects.requireNonNull(rows.resultSet()), database.dialect());
+        } catch (SQLException failure) {
+            throw Failures.inTransaction(failure);
+        }
+    }
+
+    private int updateNow(
+            Condition where, R row, boolean isPresentOnly, Map<Column<?>, String> documents) {
         var given = given(row, isPresentOnly);
         if (given.isEmpty()) {
             return 0;
         }
         var plain = statements.of(where);
         if (plain == null) {
+            documents.forEach(
+                    (column, json) -> given.put(column, DSL.val(json, JsonType.VERBATIM.jooq())));
             return database.jooqOfDaos().update(table).set(byField(given)).where(where).execute();
         }
         var update = sql.updateRows(List.copyOf(given.keySet()));
@@ -64,7 +94,8 @@ record RowChanges<R>(
                             connection.prepareStatement(update.sql() + plain.sql().where())) {
                         writer.write(
                                 row,
-                                new BoundCells(statement, database.dialect(), update.parameters()));
+                                new BoundCells(statement, database.dialect(), update.parameters())
+                                        .with(documents));
                         plain.bind(statement, given.size() + 1);
                         return statement.executeUpdate();
                     }

@@ -6,6 +6,7 @@ import io.doudou.data.TableSql.Statement;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** Updates and upserts single records, and returns them as they were stored. Thread-safe. */
 final class RowUpdates<R, K> {
@@ -34,6 +35,25 @@ final class RowUpdates<R, K> {
     }
 
     Optional<R> update(R row) {
+        return sql.updatesJson()
+                ? merging(row, sql.keyAndVersion(), updates -> updates.updateAll(row))
+                : updateAll(row);
+    }
+
+    /** Runs an update so that it keeps the unknown parts of the matching row's JSON columns. */
+    private <T> T merging(
+            R row, List<Column<?>> matchColumns, Function<RowUpdates<R, K>, T> update) {
+        var json = JsonUpdate.of(dao::write, row);
+        if (json.columns().isEmpty()) {
+            return update.apply(this);
+        }
+        return table.atomically(
+                () ->
+                        update.apply(
+                                new RowUpdates<>(table.merging(json, matchColumns, row), inserts)));
+    }
+
+    private Optional<R> updateAll(R row) {
         if (isReadBack) {
             return updateAndReload(row, sql.update());
         }
@@ -54,7 +74,10 @@ final class RowUpdates<R, K> {
     }
 
     Optional<R> updatePresent(R row) {
-        return updateAndReload(row, sql.update(present(row)));
+        var update = sql.update(present(row));
+        return sql.updatesJson()
+                ? merging(row, sql.keyAndVersion(), updates -> updates.updateAndReload(row, update))
+                : updateAndReload(row, update);
     }
 
     private Optional<R> updateAndReload(R row, Statement update) {
@@ -99,18 +122,47 @@ final class RowUpdates<R, K> {
         }
         return database.transaction(
                 () -> {
-                    if (hasKey && hasVersion && !isFresh(row)) {
-                        upsertVersion(row, sql.update(changed), matchColumns);
-                    } else if (database.dialect() != Dialect.H2
-                            && tryUpsert(row, hasKey, matchColumns, changed)) {
-                        inserts.passGivenKeys(List.of(row));
-                    } else {
-                        updateOrInsert(row, sql.updateBy(matchColumns, changed));
+                    // In MySQL the lock of a missing row is on a gap, in which upserts deadlock.
+                    if (!sql.updatesJson()
+                            || (database.dialect().isMySql() && !table.exists(matchColumns, row))) {
+                        return upsertBy(matchColumns, row, changed);
                     }
-                    return table.written(matchColumns, row)
-                            .orElseThrow(
-                                    () -> new StaleRow("the row was deleted while it was changed"));
+                    var locked = checksVersion(row) ? sql.keyAndVersion() : matchColumns;
+                    return merging(
+                            row,
+                            locked,
+                            updates -> updates.upsertLocked(matchColumns, row, changed));
                 });
+    }
+
+    /** MySQL's upsert takes a wider lock than the one held, and would deadlock with a waiter. */
+    private R upsertLocked(List<Column<?>> matchColumns, R row, List<Column<?>> changed) {
+        boolean isUpdated =
+                database.dialect().isMySql()
+                        && !checksVersion(row)
+                        && table.execute(sql.updateBy(matchColumns, changed), row) > 0;
+        return isUpdated ? written(matchColumns, row) : upsertBy(matchColumns, row, changed);
+    }
+
+    private R upsertBy(List<Column<?>> matchColumns, R row, List<Column<?>> changed) {
+        if (checksVersion(row)) {
+            upsertVersion(row, sql.update(changed), matchColumns);
+        } else if (database.dialect() != Dialect.H2
+                && tryUpsert(row, inserts.hasKey(row), matchColumns, changed)) {
+            inserts.passGivenKeys(List.of(row));
+        } else {
+            updateOrInsert(row, sql.updateBy(matchColumns, changed));
+        }
+        return written(matchColumns, row);
+    }
+
+    private R written(List<Column<?>> matchColumns, R row) {
+        return table.written(matchColumns, row)
+                .orElseThrow(() -> new StaleRow("the row was deleted while it was changed"));
+    }
+
+    private boolean checksVersion(R row) {
+        return hasVersion && inserts.hasKey(row) && !isFresh(row);
     }
 
     /** A record with version 0 may have been made without reading the row, to replace it. */

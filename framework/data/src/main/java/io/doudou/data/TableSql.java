@@ -26,12 +26,14 @@ final class TableSql {
     private final Statement get;
     private final Statement delete;
     private final String selectRows;
+    private final boolean updatesJson;
 
     TableSql(Dialect dialect, String table, List<Column<?>> columns) {
         this.dialect = dialect;
         this.name = table;
         this.table = quoted(dialect, table);
         this.columns = columns;
+        this.updatesJson = columns.stream().anyMatch(JsonUpdate::concerns);
         this.insert = insert(each -> !each.is(Trait.GENERATED));
         this.insertWithKey = insert(_ -> true);
         this.update = update(columns);
@@ -255,6 +257,19 @@ final class TableSql {
         return new Statement(selectRows + condition(matchColumns), parameters(matchColumns));
     }
 
+    /** Selects some columns of the matching row, with the lock that an update of them takes. */
+    Statement lockBy(List<Column<?>> matchColumns, List<Column<?>> selected) {
+        var lock =
+                switch (dialect) {
+                    case POSTGRES -> " for no key update";
+                    case H2, MARIADB, MYSQL -> " for update";
+                    case SQLITE -> "";
+                };
+        return new Statement(
+                "select " + names(selected) + " from " + table + condition(matchColumns) + lock,
+                parameters(matchColumns));
+    }
+
     private Statement insert(Predicate<Column<?>> chosen) {
         var set =
                 columns.stream()
@@ -281,7 +296,7 @@ final class TableSql {
                         .filter(each -> !each.is(Trait.KEY) && !each.is(Trait.VERSION))
                         .filter(each -> !each.is(Trait.NOT_UPDATED))
                         .toList();
-        return updateRow(set, columns.stream().filter(TableSql::isKeyOrVersion).toList());
+        return updateRow(set, keyAndVersion());
     }
 
     private Statement updateRow(List<Column<?>> set, List<Column<?>> where) {
@@ -298,8 +313,15 @@ final class TableSql {
                 parameters(bound));
     }
 
-    private static boolean isKeyOrVersion(Column<?> column) {
-        return column.is(Trait.KEY) || column.is(Trait.VERSION);
+    List<Column<?>> keyAndVersion() {
+        return columns.stream()
+                .filter(each -> each.is(Trait.KEY) || each.is(Trait.VERSION))
+                .toList();
+    }
+
+    /** Whether an update writes a JSON column. */
+    boolean updatesJson() {
+        return updatesJson;
     }
 
     private Statement byKey(String start) {

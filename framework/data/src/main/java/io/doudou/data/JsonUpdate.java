@@ -1,0 +1,105 @@
+package io.doudou.data;
+
+import io.doudou.data.Column.Trait;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * The new values of the JSON columns in one update, as far as they must be {@linkplain JsonMerge
+ * merged} with the stored documents.
+ */
+final class JsonUpdate extends Cells {
+
+    private final Map<Column<?>, Given<?>> given = new LinkedHashMap<>();
+
+    private JsonUpdate() {}
+
+    static boolean concerns(Column<?> column) {
+        return column.type() instanceof JsonType
+                && !column.is(Trait.KEY)
+                && !column.is(Trait.NOT_UPDATED);
+    }
+
+    static <R> JsonUpdate of(RowChanges.RowWriter<R> writer, R row) {
+        var update = new JsonUpdate();
+        try {
+            writer.write(row, update);
+        } catch (SQLException impossible) {
+            throw new AssertionError("nothing is sent here", impossible);
+        }
+        return update;
+    }
+
+    @Override
+    public <T> void set(Column<T> column, @Nullable T value) {
+        if (value != null
+                && concerns(column)
+                && column.type() instanceof JsonType<T> type
+                && type.canKeepUnknown(value)) {
+            given.put(column, new Given<>(column.name(), type, value));
+        }
+    }
+
+    /** The columns whose stored documents are needed. */
+    List<Column<?>> columns() {
+        return List.copyOf(given.keySet());
+    }
+
+    /**
+     * The documents to write instead of the record's values.
+     *
+     * @param rows the {@link #columns} of the rows to be updated, which must be locked
+     */
+    Map<Column<?>, String> merged(ResultSet rows, Dialect dialect) throws SQLException {
+        Map<Column<?>, String> first = rows.next() ? mergedRow(rows, dialect) : Map.of();
+        while (rows.next()) {
+            var next = mergedRow(rows, dialect);
+            for (var column : given.keySet()) {
+                if (!Objects.equals(first.get(column), next.get(column))) {
+                    throw refused(
+                            column.name(),
+                            JsonMerge.uncertain("they differ between the matching rows"));
+                }
+            }
+        }
+        return first;
+    }
+
+    private Map<Column<?>, String> mergedRow(ResultSet row, Dialect dialect) throws SQLException {
+        var merged = new HashMap<Column<?>, String>();
+        int index = 0;
+        for (var each : given.entrySet()) {
+            var stored = JsonType.document(row, ++index, dialect);
+            if (stored != null) {
+                each.getValue()
+                        .merged(stored, dialect)
+                        .ifPresent(json -> merged.put(each.getKey(), json));
+            }
+        }
+        return merged;
+    }
+
+    private static ValueRefused refused(String column, UnfitValue unfit) {
+        return new ValueRefused(column, String.valueOf(unfit.getMessage()));
+    }
+
+    private record Given<T>(String column, JsonType<T> type, T value) {
+
+        Optional<String> merged(byte[] stored, Dialect dialect) {
+            try {
+                return type.merged(stored, value).map(json -> ValueChecks.json(json, dialect));
+            } catch (UnfitValue unfit) {
+                throw refused(column, unfit);
+            }
+        }
+    }
+}
