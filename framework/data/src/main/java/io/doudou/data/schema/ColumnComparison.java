@@ -64,7 +64,7 @@ final class ColumnComparison {
 
     private void change(ColumnDetails actual, ColumnDetails wanted, ColumnDetails normalized)
             throws SQLException {
-        var target = target(actual, wanted, normalized);
+        var target = withoutPostponed(actual, target(actual, wanted, normalized));
         noteKept(target, wanted, normalized);
         if (target.equals(actual)) {
             return;
@@ -83,6 +83,27 @@ final class ColumnComparison {
         } else {
             sides.alterations().changeColumn(change);
         }
+    }
+
+    /** At startup a column goes on allowing null, and keeps the default that it has. */
+    private ColumnDetails withoutPostponed(ColumnDetails actual, ColumnDetails target) {
+        var old = actual.definition();
+        var declared = target.definition();
+        if (declared.generated() || target.isComputed()) {
+            return target;
+        }
+        var lenient =
+                target.with(
+                        new ColumnDefinition(
+                                declared.name(),
+                                declared.type(),
+                                old.nullable() || declared.nullable(),
+                                false,
+                                old.fallback().isEmpty() ? declared.fallback() : old.fallback(),
+                                old.onUpdate().isEmpty() ? declared.onUpdate() : old.onUpdate(),
+                                declared.comment()));
+        var rest = new ColumnChange(sides.table(), lenient, target, false);
+        return !lenient.equals(target) && sides.postpones(rest.words()) ? lenient : target;
     }
 
     /** A program must not run with a type that was left, if that could change its values. */
@@ -190,7 +211,7 @@ final class ColumnComparison {
         }
     }
 
-    void dropUndeclared() {
+    void dropUndeclared() throws SQLException {
         for (var old : sides.found().columns()) {
             if (sides.wanted().column(old.name()).isPresent()) {
                 continue;
@@ -199,8 +220,27 @@ final class ColumnComparison {
                 sides.draft().keep("the computed column " + sides.table() + "." + old.name());
             } else if (sides.allows(Words.drop("column", old.name(), sides.table()) + hint(old))) {
                 sides.alterations().dropColumn(old);
+            } else if (needsValue(old)) {
+                allowNull(old);
             }
         }
+    }
+
+    private boolean needsValue(ColumnDetails column) {
+        return !column.definition().nullable()
+                && !column.definition().generated()
+                && column.defaultValue().isEmpty()
+                && !sides.found().key().contains(column.name());
+    }
+
+    /** The record's inserts leave the column out. */
+    private void allowNull(ColumnDetails old) throws SQLException {
+        var nullable = old.with(old.definition().withNullable(true));
+        sides.alterations().changeColumn(new ColumnChange(sides.table(), old, nullable, false));
+        sides.draft()
+                .warn(
+                        "%s.%s is not in the record, so new rows have null there, which a version that requires it cannot read; a default for the column avoids that"
+                                .formatted(sides.table(), old.name()));
     }
 
     /** Suggests {@code --rename}, because a rename looks like a dropped and an added column. */

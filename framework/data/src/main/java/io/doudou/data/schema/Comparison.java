@@ -27,4 +27,20 @@ record Comparison(
         }
         return planning.allowDrop();
     }
+
+    /**
+     * Whether a change that tightens or replaces a part of the table is left to {@code doudou ddl},
+     * with a warning. A program that starts cannot tell whether it is older or newer than the
+     * table.
+     */
+    boolean postpones(String change) {
+        boolean isStartup = planning.purpose() == Planning.Purpose.STARTUP;
+        if (isStartup) {
+            draft.warn(
+                    "not done at startup, because another version may use the table; run doudou ddl"
+                            + " to "
+                            + change);
+        }
+        return isStartup;
+    }
 }

@@ -81,6 +81,7 @@ public final class Planner {
             return draft.proposal();
         }
         renames.steps().forEach(step -> draft.add(Phase.RENAME, step));
+        renames.warnings().forEach(draft::warn);
         if (catalog.dialect() == Dialect.SQLITE && !renames.steps().isEmpty()) {
             planAfter(renames, planning, draft);
         } else {
@@ -152,6 +153,7 @@ public final class Planner {
         var wanted = collations.applied(table.details(), found);
         if (found.isEmpty()) {
             create(wanted, planning, draft);
+            new SimilarTables(planning, renames).warnings(wanted).forEach(draft::warn);
             return draft;
         }
         var actual = planning.purpose() == Purpose.MIGRATION ? found.get().withRows() : found.get();

@@ -13,6 +13,7 @@ final class Renames {
     private final Planning planning;
     private final List<Step> steps = new ArrayList<>();
     private final List<String> problems = new ArrayList<>();
+    private final List<String> warnings = new ArrayList<>();
 
     /** The old name of each renamed table, by its new name. */
     private final Map<String, String> oldTables = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
@@ -44,6 +45,10 @@ final class Renames {
 
     List<Step> steps() {
         return List.copyOf(steps);
+    }
+
+    List<String> warnings() {
+        return List.copyOf(warnings);
     }
 
     /** One message for each rename that matches nothing. */
@@ -98,6 +103,7 @@ final class Renames {
             return Optional.of("a record still has the table " + old);
         }
         oldTables.put(table, old);
+        warn(old, "@Table");
         steps.add(
                 Step.of(
                         "rename the table " + old + " to " + table,
@@ -133,11 +139,18 @@ final class Renames {
         if (renamed.putIfAbsent(old, to.get().name()) != null) {
             return Optional.of(place + " is renamed twice");
         }
+        warn(place, "@Column");
         steps.add(
                 Step.of(
                         "rename the column %s of %s to %s".formatted(old, table, name),
                         planning.ddl().renameColumn(table, from.get().name(), to.get().name())));
         return Optional.empty();
+    }
+
+    private void warn(String old, String annotation) {
+        warnings.add(
+                "once %s is renamed, running nodes of the earlier version fail, and so does a rollback: stop them first, or keep the name with %s(name = \"%s\")"
+                        .formatted(old, annotation, Ddl.unqualified(old)));
     }
 
     /** A stored table as it is after all renames, also those of the tables that it refers to. */

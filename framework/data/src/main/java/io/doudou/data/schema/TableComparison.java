@@ -71,7 +71,16 @@ final class TableComparison {
                         .filter(old -> old.name().equalsIgnoreCase(index.name()))
                         .findFirst();
         if (namesake.filter(IndexDetails::isSpecial).isEmpty()) {
-            alterations.addIndex(index, namesake);
+            // A new foreign key cannot do without its index.
+            boolean tightens =
+                    index.unique()
+                            && areInUse(index.names())
+                            && !sides.planning().isReferenced(wanted.name(), index);
+            boolean replaces = namesake.filter(IndexDetails::isValid).isPresent();
+            if (!((tightens || replaces)
+                    && sides.postpones(Words.createIndex(wanted.name(), index)))) {
+                alterations.addIndex(index, namesake);
+            }
         } else if (index.unique() && !namesake.get().definition().unique()) {
             draft.warn(
                     "the index %s of %s is not unique, and is of a kind that only SQL can change"
@@ -119,8 +128,7 @@ final class TableComparison {
         var words = Words.refer(wanted.name(), key);
         if (!toTarget.isEmpty()) {
             var old = toTarget.getFirst();
-            boolean isSameOnDelete = old.definition().onDelete().equals(declared.onDelete());
-            if (!(isSameOnDelete && isPostponed(words + " " + key.options()))) {
+            if (!sides.postpones((words + " " + key.options()).strip())) {
                 alterations.addForeignKey(key.keeping(old), Optional.of(old));
             }
         } else if (!onColumn.isEmpty()) {
@@ -136,7 +144,7 @@ final class TableComparison {
             }
         } else if (columns.isLeft(declared.columns().getFirst())) {
             draft.leave(words);
-        } else {
+        } else if (!(areInUse(declared.columns()) && sides.postpones(words))) {
             alterations.addForeignKey(key, Optional.empty());
         }
     }
@@ -192,9 +200,13 @@ final class TableComparison {
                 old.isPresent()
                         ? old.get().condition().equals(condition)
                         : has(found.checks(), condition) || unnamed.contains(condition);
-        boolean isOptionOfOldColumn =
-                sides.declared().columnOf(check).flatMap(found::column).isPresent();
-        if (!exists && !(isOptionOfOldColumn && isPostponed(Words.check(wanted.name(), check)))) {
+        boolean tightens =
+                old.isPresent()
+                        || sides.declared()
+                                .columnOf(check)
+                                .map(column -> found.column(column).isPresent())
+                                .orElse(found.hasRows());
+        if (!exists && !(tightens && sides.postpones(Words.check(wanted.name(), check)))) {
             alterations.addCheck(check, old);
         }
     }
@@ -215,15 +227,8 @@ final class TableComparison {
         return checks.stream().anyMatch(each -> each.condition().equals(condition));
     }
 
-    /**
-     * Tables of early releases lack the constraints in {@code options}, and their rows may violate
-     * them. That must not stop a program from starting.
-     */
-    private boolean isPostponed(String change) {
-        boolean isStartup = sides.planning().purpose() == Planning.Purpose.STARTUP;
-        if (isStartup) {
-            draft.warn("not done at startup; run doudou ddl to " + change);
-        }
-        return isStartup;
+    /** An empty table may lack its constraints because the start that created it was cut short. */
+    private boolean areInUse(List<String> names) {
+        return found.hasRows() && names.stream().allMatch(name -> found.column(name).isPresent());
     }
 }

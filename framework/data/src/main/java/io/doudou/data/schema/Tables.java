@@ -35,8 +35,9 @@ public final class Tables {
 
     /**
      * Creates and extends the tables of these records. Drops and other changes that could lose data
-     * are skipped and logged. If several programs call it at once, one makes the changes and the
-     * others wait.
+     * are skipped and logged, and so are those that another version of the program might not work
+     * with, such as {@code not null} for an existing column. If several programs call it at once,
+     * one makes the changes and the others wait.
      *
      * @throws IllegalStateException inside a transaction on H2, MariaDB or MySQL, which would
      *     commit it; after the other tables were updated, if a column keeps a type that could

@@ -427,10 +427,10 @@ abstract class HarmlessPlansContract {
                         dialect,
                         "create table note (id bigint primary key, body varchar(9))",
                         "insert into note values (1, null)")) {
-            assertThatThrownBy(() -> schema.update(note)).isInstanceOf(RuntimeException.class);
+            assertThatThrownBy(() -> schema.applySteps(note)).isInstanceOf(SQLException.class);
             assertThat(Catalog.of(schema.connection).tables()).containsExactly("note");
             schema.execute("update note set body = ''");
-            schema.update(note);
+            schema.applySteps(note);
             schema.assertMatches(note);
         }
     }

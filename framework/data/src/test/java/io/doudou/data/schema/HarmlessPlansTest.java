@@ -104,10 +104,10 @@ class HarmlessPlansTest {
                             "create table owner (id bigint primary key)",
                             "create table pet (id bigint primary key, owner bigint not null)",
                             "insert into pet values (1, 5)")) {
-                assertThatThrownBy(() -> schema.update(pet))
+                assertThatThrownBy(() -> schema.applySteps(pet))
                         .hasMessageContaining("value_refers_to_no_row");
                 schema.execute("insert into owner values (5)");
-                schema.update(pet);
+                schema.applySteps(pet);
                 schema.assertMatches(pet);
             }
         }

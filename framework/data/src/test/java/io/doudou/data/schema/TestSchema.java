@@ -69,6 +69,13 @@ final class TestSchema implements AutoCloseable {
         assertThat(plan(true, records)).isEqualTo(new Plan(List.of(), List.of(), List.of()));
     }
 
+    /** Runs the steps of {@code doudou ddl --apply}. */
+    void applySteps(RecordDescription... records) throws SQLException {
+        for (var step : planner(false, Map.of()).propose(List.of(records)).steps()) {
+            step.apply(connection, _ -> {});
+        }
+    }
+
     void update(RecordDescription... records) {
         try (var database = Database.at(url)) {
             Tables.update(database, List.of(records));
