@@ -14,6 +14,11 @@ module io.doudou.core {
             io.doudou.security;
     exports io.doudou.codec;
     exports io.doudou.codec.binary;
+    exports io.doudou.codec.layout to
+            io.doudou.gateway,
+            io.doudou.gomicro,
+            io.doudou.grpc,
+            io.doudou.protobuf;
     exports io.doudou.codec.tree to
             io.doudou.app,
             io.doudou.gateway,

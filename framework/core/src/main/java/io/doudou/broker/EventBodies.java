@@ -49,7 +49,7 @@ final class EventBodies {
             var codec = Encodings.standard().forType(label);
             try {
                 if (codec.isPresent()) {
-                    return codec.get().toJson(shape.get(), body);
+                    return codec.get().toJson(EventOrigin.shape(message, shape.get()), body);
                 }
             } catch (Malformed broken) {
                 if (!isJson) {
@@ -61,7 +61,8 @@ final class EventBodies {
             throw new Malformed(delivery.topic() + ": cannot read a message of type " + label);
         }
         var json = type.startsWith("text/") ? utf8(delivery.topic(), label, body) : body;
-        return shape.map(known -> Encodings.protobufJson().toJson(known, json)).orElse(json);
+        var mapping = Encodings.protobufJson(EventOrigin.omitted(message));
+        return shape.map(known -> mapping.toJson(known, json)).orElse(json);
     }
 
     private static byte[] utf8(String topic, String label, byte[] body) {

@@ -2,6 +2,7 @@ package io.doudou.broker;
 
 import io.doudou.call.CallScope;
 import io.doudou.call.RecordedStep;
+import io.doudou.codec.layout.Layout;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -149,6 +150,13 @@ final class MessageScopeHeaders {
         return MARK + String.join(",", read(header).metadata().keySet());
     }
 
+    /** Whether a header is neither metadata nor one that describes the message or its routing. */
+    static boolean hasCustomHeader(SortedMap<String, String> header) {
+        return header.keySet().stream()
+                .filter(name -> isMetadata(name.toLowerCase(Locale.ROOT)))
+                .anyMatch(metadataTest(header).negate());
+    }
+
     static boolean isMarked(SortedMap<String, String> header) {
         return header.getOrDefault(METADATA, "").startsWith(MARK);
     }
@@ -160,7 +168,8 @@ final class MessageScopeHeaders {
             return names(listed)::contains;
         }
         // The names are sorted ignoring case, and the full stop follows the hyphen.
-        if (!header.subMap("micro-", "micro.").isEmpty()) {
+        if (header.subMap("micro-", "micro.").size()
+                > (header.containsKey(Layout.HEADER) ? 1 : 0)) {
             return _ -> true;
         }
         var hasRequestId = header.containsKey(REQUEST_ID);

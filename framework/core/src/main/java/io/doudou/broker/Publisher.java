@@ -5,9 +5,12 @@ import io.doudou.codec.Codec;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.binary.Encodings;
+import io.doudou.codec.layout.Layout;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Map;
 import java.util.function.Function;
 
 /**
@@ -35,10 +38,9 @@ public interface Publisher<T> {
     static <T> Publisher<T> json(
             Broker broker, String topic, JsonCodec<T> codec, Function<T, @Nullable Object> key) {
         PublisherAware.tell(broker, topic);
+
         return event -> {
-            var message =
-                    Message.of(JsonWriter.write(codec, event))
-                            .with(Message.CONTENT_TYPE, "application/json");
+            var message = message(JsonWriter.write(codec, event), "application/json", "");
             var value = key.apply(event);
             broker.publish(
                     topic, value == null ? message : message.with(Message.KEY, value.toString()));
@@ -53,10 +55,20 @@ public interface Publisher<T> {
     static <T> Publisher<T> encoded(
             Broker broker, String topic, JsonCodec<T> codec, Codec encoding, MessageShape shape) {
         PublisherAware.tell(broker, topic);
-        return event ->
-                broker.publish(
-                        topic,
-                        Message.of(encoding.fromJson(shape, JsonWriter.write(codec, event)))
-                                .with(Message.CONTENT_TYPE, encoding.contentType()));
+        var layout =
+                Layout.of(shape)
+                        .filter(_ -> encoding.equals(Encodings.protobuf()))
+                        .map(own -> own.described().orElseGet(own::fingerprint))
+                        .orElse("");
+        return event -> {
+            var body = encoding.fromJson(shape, JsonWriter.write(codec, event));
+            broker.publish(topic, message(body, encoding.contentType(), layout));
+        };
+    }
+
+    private static Message message(byte[] body, String type, String layout) {
+        return Message.of(
+                Map.of(Message.CONTENT_TYPE, type, Layout.HEADER, EventOrigin.header(body, layout)),
+                body);
     }
 }

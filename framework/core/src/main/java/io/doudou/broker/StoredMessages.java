@@ -1,6 +1,7 @@
 package io.doudou.broker;
 
 import io.doudou.api.Internal;
+import io.doudou.codec.layout.Layout;
 
 /**
  * Keeps the metadata of messages in stores that only Doudou writes, such as the outbox. Stateless.
@@ -21,8 +22,18 @@ public final class StoredMessages {
                 : withList(message, MessageScopeHeaders.mark(message.header()));
     }
 
-    /** Returns the message that was published, whichever release has stored it. */
+    /**
+     * Returns the message that was published, whichever release has stored it. An event of an
+     * earlier release gets the header by which subscribers know that it leaves out no zeros.
+     */
     public static Message fromStore(Message stored) {
+        var message = withMetadata(stored);
+        return EventOrigin.resemblesEarlierRelease(message)
+                ? withIfRoom(message, Layout.HEADER, EventOrigin.header(message.body(), ""))
+                : message;
+    }
+
+    private static Message withMetadata(Message stored) {
         if (MessageScopeHeaders.isMarked(stored.header())) {
             return stored.without(MessageScopeHeaders.METADATA).ofThisRelease();
         }
@@ -32,9 +43,13 @@ public final class StoredMessages {
     }
 
     private static Message withList(Message message, String list) {
-        var added = MessageScopeHeaders.METADATA.length() + list.length();
+        return withIfRoom(message, MessageScopeHeaders.METADATA, list);
+    }
+
+    private static Message withIfRoom(Message message, String name, String value) {
+        var added = name.length() + value.length();
         var hasRoom = message.bytes() - message.bodyBytes() + added <= Message.HEADER_CHARS_MAX;
         // A message at the limit must still be delivered; its subscription warns of the headers.
-        return hasRoom ? message.with(MessageScopeHeaders.METADATA, list) : message;
+        return hasRoom ? message.with(name, value) : message;
     }
 }

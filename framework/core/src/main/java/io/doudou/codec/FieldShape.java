@@ -1,5 +1,6 @@
 package io.doudou.codec;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ public final class FieldShape {
     private final FieldKind kind;
     private final Cardinality cardinality;
     private final String type;
+    private final boolean hasDefault;
     private final Map<String, MessageShape> messages;
     private final Map<String, EnumShape> enums;
     private final @Nullable MessageShape entry;
@@ -35,6 +37,7 @@ public final class FieldShape {
             FieldKind kind,
             Cardinality cardinality,
             String type,
+            boolean hasDefault,
             Map<String, MessageShape> messages,
             Map<String, EnumShape> enums) {
         this.number = number;
@@ -42,6 +45,7 @@ public final class FieldShape {
         this.kind = kind;
         this.cardinality = cardinality;
         this.type = type;
+        this.hasDefault = hasDefault;
         this.messages = messages;
         this.enums = enums;
         this.entry = isMap() ? entryShape() : null;
@@ -49,9 +53,16 @@ public final class FieldShape {
 
     /** A map is a list of messages with a key and a value, as in protobuf. */
     private MessageShape entryShape() {
-        var key = new FieldShape(1, "key", FieldKind.STRING, Cardinality.ONE, "", messages, enums);
-        var value = new FieldShape(2, "value", kind, Cardinality.ONE, type, messages, enums);
-        return new MessageShape(name + "Entry", MessageShape.Form.RECORD, "", List.of(key, value));
+        var key =
+                new FieldShape(
+                        1, "key", FieldKind.STRING, Cardinality.ONE, "", false, messages, enums);
+        var value = new FieldShape(2, "value", kind, Cardinality.ONE, type, false, messages, enums);
+        return new MessageShape(
+                name + "Entry", MessageShape.Form.RECORD, "", List.of(key, value), false);
+    }
+
+    FieldShape withDefault() {
+        return new FieldShape(number, name, kind, cardinality, type, true, messages, enums);
     }
 
     /** The field number, from 1; for a {@code oneof}, the smallest number of its fields. */
@@ -98,6 +109,12 @@ public final class FieldShape {
             case OPTIONAL, OPTIONAL_MANY, OPTIONAL_MAP -> true;
             case ONE, MANY, MAP -> false;
         };
+    }
+
+    /** Whether its component or parameter has {@code @Default}. */
+    @Experimental
+    public boolean hasDefault() {
+        return hasDefault;
     }
 
     /** Whether an absent value means zero in an encoding that leaves out zeros. */

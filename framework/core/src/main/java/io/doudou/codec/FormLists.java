@@ -27,7 +27,7 @@ final class FormLists {
         if (in.cursor().isAt(JsonToken.START_OBJECT)) {
             addObject(in.cursor(), element, elements, false);
         } else {
-            elements.add(in.element(element));
+            elements.add(element.read(in));
         }
     }
 

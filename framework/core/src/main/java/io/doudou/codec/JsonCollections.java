@@ -9,10 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/**
- * Reads lists, sets and maps. Duplicates are problems unless the codec is tolerant, and enum
- * constants that only a newer service knows are left out.
- */
+/** Reads lists, sets and maps. Duplicates are problems unless the codec is tolerant. */
 final class JsonCollections {
 
     private JsonCollections() {}
@@ -39,13 +36,10 @@ final class JsonCollections {
             JsonTextReader in, JsonCodec.Read<T> element, Collection<T> elements) {
         var cursor = in.cursor();
         int problemsBefore = cursor.problems().count();
-        var value = in.element(element);
+        var value = element.read(in);
         // In a set, the placeholders of two invalid elements would look like a duplicate.
         boolean isKept = cursor.problems().count() == problemsBefore || elements instanceof List;
-        if (!isKept || cursor.isUnknownConstant(value)) {
-            return;
-        }
-        if (!elements.add(value) && !cursor.isTolerant()) {
+        if (isKept && !elements.add(value) && !cursor.isTolerant()) {
             cursor.problem("must not be a duplicate in the list");
         }
     }
@@ -74,7 +68,7 @@ final class JsonCollections {
             if (refusesDuplicate(cursor, key, map)) {
                 tokens.skip();
             } else if (JsonScalars.isWellFormed(key)) {
-                put(in, key, value, map);
+                map.put(key, value.read(in));
             } else {
                 cursor.mismatch("named by valid Unicode strings", map);
             }
@@ -87,7 +81,7 @@ final class JsonCollections {
         var map = before.isEmpty() ? new LinkedHashMap<String, T>() : before;
         var key = in.cursor().tokens().name();
         refusesDuplicate(in.cursor(), key, map);
-        put(in, key, value, map);
+        map.put(key, value.read(in));
         return map;
     }
 
@@ -99,13 +93,5 @@ final class JsonCollections {
             cursor.problem("must not appear twice in the object");
         }
         return isRefused;
-    }
-
-    private static <T extends @Nullable Object> void put(
-            JsonTextReader in, String key, JsonCodec.Read<T> codec, Map<String, T> map) {
-        var value = in.element(codec);
-        if (!in.cursor().isUnknownConstant(value)) {
-            map.put(key, value);
-        }
     }
 }

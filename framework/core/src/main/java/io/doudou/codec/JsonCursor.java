@@ -24,9 +24,6 @@ sealed class JsonCursor permits FormCursor {
     /** The number of skipped members and unknown constants. */
     private int unknownCount;
 
-    /** Whether the current element has an enum constant that only a newer service knows. */
-    private boolean hasUnknownConstant;
-
     /** The number of values that their Java types do not hold as they were written. */
     private int inexactCount;
 
@@ -190,7 +187,7 @@ sealed class JsonCursor permits FormCursor {
         return placeholder;
     }
 
-    /** Null: the placeholder after a problem, or an unknown enum constant in a response. */
+    /** Null: the placeholder after a problem. */
     @SuppressWarnings({"NullAway", "TypeParameterUnusedInFormals"})
     static <T extends @Nullable Object> T placeholder() {
         return null;
@@ -203,12 +200,6 @@ sealed class JsonCursor permits FormCursor {
 
     final void countUnknown(int count) {
         unknownCount += count;
-    }
-
-    final void countUnknownConstant() {
-        unknownCount++;
-        inexactCount++;
-        hasUnknownConstant = true;
     }
 
     /** Counts a value that was coerced or rounded. */
@@ -243,15 +234,5 @@ sealed class JsonCursor permits FormCursor {
     /** How many members of the object that ended last matched a field. */
     final int knownMembers() {
         return knownMembers;
-    }
-
-    /** Begins an element of a list, set or map. */
-    final void beginElement() {
-        hasUnknownConstant = false;
-    }
-
-    /** Whether the element just read is an unknown constant; a record that has one is not. */
-    final boolean isUnknownConstant(@Nullable Object element) {
-        return element == null && hasUnknownConstant;
     }
 }

@@ -80,9 +80,8 @@ public abstract class JsonReader {
 
     /**
      * Reads a service's response: like {@link #read}, but without the constraints of {@link
-     * #check}, which are the service's responsibility. An unknown enum constant, as a newer service
-     * may send, is read as null, and left out of a list, set or map. The document is called {@code
-     * answer} in problems.
+     * #check}, which are the service's responsibility. The document is called {@code answer} in
+     * problems.
      */
     public static <T extends @Nullable Object> T readAnswer(
             byte[] json, JsonCodec<T> codec, Problems problems) {

@@ -72,13 +72,23 @@ final class JsonScalars {
             }
             return value;
         } catch (IllegalArgumentException refused) {
-            if (scalar.isEnum() && cursor.origin().allowsUnknownConstants()) {
-                cursor.countUnknownConstant();
-                var fallback = scalar.fallback();
-                return fallback == null ? JsonCursor.<T>placeholder() : fallback;
+            if (scalar.isEnum() && cursor.origin() == Origin.RESPONSE) {
+                return unknownConstant(cursor, scalar);
             }
             return cursor.mismatch(scalar.rule(), JsonCursor.<T>placeholder());
         }
+    }
+
+    /** A newer service may respond with constants that the caller does not know yet. */
+    private static <T> T unknownConstant(JsonCursor cursor, Scalar<T> scalar) {
+        var fallback = scalar.fallback();
+        if (fallback == null) {
+            var remedy = " (to accept newer constants, give the enum one with @IfUnknown)";
+            return cursor.mismatch(scalar.rule() + remedy, JsonCursor.<T>placeholder());
+        }
+        cursor.countUnknown(1);
+        cursor.countInexact();
+        return fallback;
     }
 
     /** Whether the string has no unpaired surrogates, which UTF-8 cannot encode. */

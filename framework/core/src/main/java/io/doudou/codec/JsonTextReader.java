@@ -188,12 +188,6 @@ final class JsonTextReader extends JsonReader {
         return JsonCollections.rest(this, before, value);
     }
 
-    /** Reads one element of a list, set or map. */
-    <T extends @Nullable Object> T element(JsonCodec.Read<T> codec) {
-        cursor.beginElement();
-        return codec.read(this);
-    }
-
     @Override
     public JsonObject object(JsonFields fields) {
         if (namedCase.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.doudou.codec;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 
 import org.jspecify.annotations.Nullable;
@@ -48,14 +49,21 @@ public final class MessageShape {
     private final Form form;
     private final String discriminator;
     private final List<FieldShape> fields;
+    private final boolean isFromJava;
     private final Map<String, FieldShape> byName = new HashMap<>();
     private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
 
-    MessageShape(String name, Form form, String discriminator, List<FieldShape> fields) {
+    MessageShape(
+            String name,
+            Form form,
+            String discriminator,
+            List<FieldShape> fields,
+            boolean isFromJava) {
         this.name = name;
         this.form = form;
         this.discriminator = discriminator;
         this.fields = List.copyOf(fields);
+        this.isFromJava = isFromJava;
         fields.forEach(field -> byName.put(field.name(), field));
     }
 
@@ -76,6 +84,12 @@ public final class MessageShape {
     /** The fields, sorted by number. */
     public List<FieldShape> fields() {
         return fields;
+    }
+
+    /** See {@link ServiceShapes.Builder#fromJava}. */
+    @Experimental
+    public boolean isFromJava() {
+        return isFromJava;
     }
 
     /** The field of that name; null when there is none. */

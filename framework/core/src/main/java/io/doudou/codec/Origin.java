@@ -6,15 +6,10 @@ enum Origin {
     REQUEST,
     /** Unknown enum constants are refused. */
     STORAGE,
-    /** Unknown enum constants are left out. */
+    /** Unknown enum constants become the fallback of an open enum. */
     RESPONSE;
 
     boolean checksConstraints() {
         return this == REQUEST;
-    }
-
-    /** A newer service may respond with constants that the caller does not know yet. */
-    boolean allowsUnknownConstants() {
-        return this == RESPONSE;
     }
 }

@@ -92,9 +92,21 @@ public final class ServiceShapes {
         private String name = "";
         private Form form = Form.RECORD;
         private String discriminator = "";
+        private boolean isFromJava;
 
         private Builder(String packageName) {
             this.packageName = packageName;
+        }
+
+        /**
+         * Marks the messages that follow as derived from Java types. Their fields are identified by
+         * name, and may have other numbers in another version; those of a {@code .proto} file are
+         * identified by number.
+         */
+        public Builder fromJava() {
+            end();
+            isFromJava = true;
+            return this;
         }
 
         /** Adds an enum: its constants from number 0 on; empty for an unused number. */
@@ -182,6 +194,12 @@ public final class ServiceShapes {
             return add(name, kind, cardinality, type);
         }
 
+        /** Marks the last field as one with {@code @Default}. */
+        public Builder withDefault() {
+            fields.add(fields.removeLast().withDefault());
+            return this;
+        }
+
         /** Adds a procedure with the names of its request and response, described before. */
         public Builder procedure(String name, String request, String response) {
             end();
@@ -212,7 +230,7 @@ public final class ServiceShapes {
 
         private void end() {
             if (!name.isEmpty()) {
-                messages.put(name, new MessageShape(name, form, discriminator, fields));
+                messages.put(name, new MessageShape(name, form, discriminator, fields, isFromJava));
                 name = "";
                 next = 1;
                 fields.clear();
@@ -220,7 +238,8 @@ public final class ServiceShapes {
         }
 
         private Builder add(String name, FieldKind kind, Cardinality cardinality, String type) {
-            fields.add(new FieldShape(next++, name, kind, cardinality, type, messages, enums));
+            fields.add(
+                    new FieldShape(next++, name, kind, cardinality, type, false, messages, enums));
             return this;
         }
 

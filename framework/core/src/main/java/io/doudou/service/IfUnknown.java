@@ -20,9 +20,8 @@ import java.lang.annotation.Target;
  * }
  * }</pre>
  *
- * <p>Without it, an unknown name is refused in a request, and is null in a response, or left out of
- * a list, a set or a map there. Protobuf sends numbers instead of names, and a message with an
- * unknown number is refused either way.
+ * <p>It stands for unknown numbers in protobuf too. Without it, a request, an event or a response
+ * with an unknown constant is refused.
  *
  * <p>On a record of a sealed interface, it marks the record for objects that are none of the
  * others, except in requests. Its only component is a map with {@link OtherMembers}, which gets all

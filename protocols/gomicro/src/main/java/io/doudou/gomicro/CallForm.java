@@ -261,6 +261,11 @@ enum CallForm {
         DecodedCall withJson(Codec mapping) {
             return new DecodedCall(procedure, message, id, form.withJson(mapping));
         }
+
+        /** Returns a copy for encoding the response to a caller with another layout. */
+        DecodedCall inOwnJson() {
+            return new DecodedCall(procedure, message, id, MessageForm.OWN_JSON);
+        }
     }
 
     /** A request that is not a valid call, with its error response. */

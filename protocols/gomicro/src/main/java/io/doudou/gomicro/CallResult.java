@@ -3,6 +3,7 @@ package io.doudou.gomicro;
 import io.doudou.fault.Fault;
 import io.doudou.protobuf.MicroError;
 import io.doudou.protocol.Outcome;
+import io.doudou.protocol.ProblemDocument;
 
 import java.util.HashMap;
 import java.util.List;
@@ -34,8 +35,9 @@ record CallResult(String error, byte[] content, Map<String, String> headers) {
         return new CallResult(error, EMPTY);
     }
 
+    /** Doudou clients find the fault's code in the problem document. */
     static CallResult failed(String service, Fault fault) {
-        return failed(service, fault, EMPTY);
+        return failed(service, fault, new ProblemDocument(fault, "/", "").json());
     }
 
     static CallResult failed(String service, Fault fault, byte[] problem) {

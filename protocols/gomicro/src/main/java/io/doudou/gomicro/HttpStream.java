@@ -43,7 +43,7 @@ final class HttpStream implements Reply.Takeover {
     public Reply.Pieces begin(Incoming connection) throws Exception {
         var values = new CallerValues(connection, codec, isLegacyFormat, messageBytesMax);
         var call = connection.call(Value.json(EMPTY)).with(opening);
-        return new Responses(streams.begin(opening, call, values));
+        return new Responses(streams.begin(opening, codec, call, values));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.doudou.gomicro;
 
 import io.doudou.call.HeaderList;
+import io.doudou.codec.layout.Layout;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Unknown;
@@ -23,6 +24,7 @@ final class LinkMessages implements NodeMessages {
 
     private final String label;
     private final Link node;
+    private final byte[] openingHeaders;
     private final byte[] requestHeaders;
     private final byte[] probeHeaders;
     private final int messageBytesMax;
@@ -35,8 +37,11 @@ final class LinkMessages implements NodeMessages {
     LinkMessages(String label, Link node, HeaderList headers, int messageBytesMax) {
         this.label = label;
         this.node = node;
-        this.requestHeaders = encodeHeaders(node, headers);
-        this.probeHeaders = encodeHeaders(node, probeHeaders(headers));
+        this.openingHeaders = encodeHeaders(node, headers);
+        var later = headers.copy();
+        later.remove(Layout.HEADER);
+        this.requestHeaders = encodeHeaders(node, later);
+        this.probeHeaders = encodeHeaders(node, probeHeaders(later));
         this.messageBytesMax = messageBytesMax;
         this.received = new HttpMessages(node.in(), messageBytesMax, bytes -> {});
     }
@@ -72,7 +77,7 @@ final class LinkMessages implements NodeMessages {
 
     @Override
     public void sendOpening(byte[] body) throws IOException {
-        send(body);
+        write(openingHeaders, "Content-Length: " + body.length + "\r\n\r\n", body);
     }
 
     @Override

@@ -3,9 +3,12 @@ package io.doudou.gomicro;
 import io.doudou.call.HeaderList;
 import io.doudou.codec.Codec;
 import io.doudou.codec.Codecs;
+import io.doudou.codec.MessageShape;
 import io.doudou.codec.ProcedureShape;
+import io.doudou.codec.layout.Layout;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
+import io.doudou.protobuf.CallerLayout;
 import io.doudou.protobuf.MessageForm;
 import io.doudou.protocol.Call;
 import io.doudou.protocol.CallMetadata;
@@ -66,10 +69,32 @@ final class MicroCalls {
         if (shape.isEmpty()) {
             return CallForm.unsupported(mapped.form().contentType()).response();
         }
-        var result = result(headers, procedure, mapped, shape.get(), calls);
-        var reply = form.encodeResponse(mapped, result);
+        Optional<MessageShape> callers;
+        try {
+            callers = callersRequest(headers, mapped, shape.get(), true);
+        } catch (Fault refusal) {
+            return form.encodeResponse(mapped, CallResult.failed(procedure.service(), refusal));
+        }
+        var answered = callers.isPresent() ? mapped.inOwnJson() : mapped;
+        var messages =
+                new ProcedureShape(callers.orElse(shape.get().request()), shape.get().response());
+        var result = result(headers, procedure, mapped, answered.form(), messages, calls);
+        var reply = form.encodeResponse(answered, result);
         result.headers().forEach(reply.headers()::set);
         return reply;
+    }
+
+    /** See {@link CallerLayout#ifDifferent}. */
+    static Optional<MessageShape> callersRequest(
+            HeaderList headers,
+            CallForm.DecodedCall called,
+            ProcedureShape own,
+            boolean isRepeatable) {
+        if (headers.get(Layout.HEADER) == null) {
+            return Optional.empty();
+        }
+        var target = MicroHeaders.target(headers.get(MicroHeaders.SERVICE), called.procedure());
+        return CallerLayout.ifDifferent(headers, target, own, isRepeatable);
     }
 
     /** Selects descriptor-based JSON mapping for callers that are not Doudou programs. */
@@ -79,13 +104,22 @@ final class MicroCalls {
                         || MicroHeaders.isOwnJson(headers, scheme)
                         || shape(called.procedure()).isEmpty()
                 ? called
-                : called.withJson(jsonMapping);
+                : called.withJson(jsonMapping(headers));
+    }
+
+    /** The clients of go-micro number their calls, in a header or an envelope. */
+    private Codec jsonMapping(HeaderList headers) {
+        var isGoMicro =
+                MicroHeaders.get(headers, MicroHeaders.ID) != null
+                        || CallForm.of(headers) != CallForm.HEADERS;
+        return isGoMicro ? jsonMapping : MessageForm.withDefaults(jsonMapping);
     }
 
     private static CallResult result(
             HeaderList headers,
             Procedure procedure,
             CallForm.DecodedCall called,
+            MessageForm responseForm,
             ProcedureShape shape,
             Function<Value, Call> calls)
             throws Exception {
@@ -97,8 +131,8 @@ final class MicroCalls {
             var call =
                     calls.apply(called.form().value(shape.request(), called.message()))
                             .with(CallMetadata.of(headers))
-                            .answeredIn(called.form().encoding(shape.response()));
-            return result(procedure, procedure.call(call), called.form(), shape);
+                            .answeredIn(responseForm.encoding(shape.response()));
+            return result(procedure, procedure.call(call), responseForm, shape);
         } catch (Fault unreadable) {
             return CallResult.failed(service, unreadable);
         } catch (Malformed broken) {
@@ -181,6 +215,6 @@ final class MicroCalls {
                 ? Optional.empty()
                 : Optional.of(
                         new StreamMessageCodec(
-                                form, opening, codecs(), jsonMapping, called, shape));
+                                form, opening, codecs(), jsonMapping(opening), called, shape));
     }
 }

@@ -2,9 +2,11 @@ package io.doudou.gomicro;
 
 import io.doudou.call.HeaderList;
 import io.doudou.codec.ProcedureShape;
+import io.doudou.codec.layout.Layout;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Unknown;
+import io.doudou.protobuf.LayoutNegotiation;
 import io.doudou.protobuf.MessageForm;
 import io.doudou.protobuf.MicroError;
 import io.doudou.protocol.CallMetadata;
@@ -40,6 +42,7 @@ final class MicroClient implements Protocol.Client {
 
     private final Remote node;
     private final MessageForm form;
+    private final LayoutNegotiation layouts;
 
     /**
      * The next call id. A go-micro server takes a repeated id for a message of the call that just
@@ -54,6 +57,8 @@ final class MicroClient implements Protocol.Client {
         // An HTTP node here is not a Doudou node, because those are called by their routes.
         var isGoMicro = node.isHttp() || node.node().metadata().containsKey(SERVER);
         this.form = isGoMicro ? usual.ofOthers() : usual;
+        this.layouts =
+                new LayoutNegotiation(procedure -> MicroHeaders.target(node.service(), procedure));
     }
 
     @Override
@@ -69,13 +74,29 @@ final class MicroClient implements Protocol.Client {
     public Outcome call(NodeCall call) {
         var isStream = call.isSending() || call.isReceiving();
         var wanted = isStream && hasEnvelope(form) ? MessageForm.JSON.ofOthers() : form;
-        var shape = wanted.isJson() ? null : call.shape().orElse(null);
-        var format = shape == null ? MessageForm.JSON : wanted;
-        return isStream ? stream(call, format, shape) : unary(call, format, shape);
+        return wanted.readsOmittedAsZero()
+                ? layouts.call(
+                        call,
+                        !isStream,
+                        (layout, isJson) ->
+                                attempt(call, isJson ? MessageForm.JSON : wanted, layout))
+                : attempt(call, wanted, "");
     }
 
-    private Outcome unary(NodeCall call, MessageForm format, @Nullable ProcedureShape shape) {
+    private Outcome attempt(NodeCall call, MessageForm wanted, String layout) {
+        var shape = wanted.isJson() ? null : call.shape().orElse(null);
+        var format = shape == null ? MessageForm.JSON : wanted;
         var headers = headers(call, format);
+        if (!layout.isEmpty()) {
+            headers.set(Layout.HEADER, layout);
+        }
+        return call.isSending() || call.isReceiving()
+                ? stream(call, headers, format, shape)
+                : unary(call, headers, format, shape);
+    }
+
+    private Outcome unary(
+            NodeCall call, HeaderList headers, MessageForm format, @Nullable ProcedureShape shape) {
         call.leftNanos().ifPresent(left -> headers.set(MicroHeaders.TIMEOUT, Long.toString(left)));
         var argument = call.argument();
         var message = shape == null ? argument.json() : format.message(shape.request(), argument);
@@ -88,7 +109,7 @@ final class MicroClient implements Protocol.Client {
         }
         return new Outcome.Done(
                 response.headers(),
-                shape == null
+                shape == null || MicroHeaders.isOwnJsonResponse(response.headers())
                         ? Value.json(response.body())
                         : value(call, response, format, shape.response()));
     }
@@ -139,8 +160,8 @@ final class MicroClient implements Protocol.Client {
     /**
      * Uses a connection or a bidirectional stream of its own, which ends when the result is closed.
      */
-    private Outcome stream(NodeCall call, MessageForm format, @Nullable ProcedureShape shape) {
-        var headers = headers(call, format);
+    private Outcome stream(
+            NodeCall call, HeaderList headers, MessageForm format, @Nullable ProcedureShape shape) {
         var id = Long.toString(ids.getAndIncrement());
         headers.set("Content-Type", format.contentType());
         headers.set(MicroHeaders.STREAM, id);

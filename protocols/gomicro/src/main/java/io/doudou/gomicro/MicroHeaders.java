@@ -1,6 +1,7 @@
 package io.doudou.gomicro;
 
 import io.doudou.call.HeaderList;
+import io.doudou.protobuf.MessageForm;
 
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ final class MicroHeaders {
      * The {@code Accept} value of Doudou clients, which asks for Doudou's JSON mapping. go-micro
      * programs forward most headers of an incoming call, but not this one.
      */
-    static final String OWN_JSON = "application/json;profile=doudou";
+    static final String OWN_JSON = MessageForm.OWN_JSON.contentType();
 
     /** The {@code User-Agent} of Doudou clients when they use go-micro's JSON mapping. */
     static final String USER_AGENT = "doudou";
@@ -58,6 +59,16 @@ final class MicroHeaders {
     static boolean isOwnJson(HeaderList headers, String scheme) {
         return OWN_JSON.equals(headers.get("Accept"))
                 || (scheme.startsWith("http") && headers.get("User-Agent") == null);
+    }
+
+    /** Whether a response is in Doudou's JSON, because the node has another layout. */
+    static boolean isOwnJsonResponse(HeaderList headers) {
+        return OWN_JSON.equals(headers.get("Content-Type"));
+    }
+
+    /** The name of a call in its layout header. */
+    static String target(@Nullable String service, String procedure) {
+        return service + "/" + procedure;
     }
 
     /** How long the caller of one message waits; empty when it does not say. */

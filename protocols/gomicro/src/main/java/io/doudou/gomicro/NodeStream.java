@@ -140,7 +140,9 @@ final class NodeStream implements Source<byte[]> {
         }
         var error = received.headers().get(MicroHeaders.ERROR);
         if (error == null || error.isEmpty()) {
-            return shape == null ? received.body() : form.toJson(shape.response(), received.body());
+            return shape == null || MicroHeaders.isOwnJsonResponse(received.headers())
+                    ? received.body()
+                    : form.toJson(shape.response(), received.body());
         }
         if (error.equals(MicroHeaders.END_OF_STREAM) || (isSendDone && error.equals(EOF_ERROR))) {
             isReceiveDone = true;

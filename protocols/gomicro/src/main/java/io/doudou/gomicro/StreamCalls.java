@@ -33,12 +33,18 @@ final class StreamCalls {
     /**
      * Makes the call that a message opens.
      *
+     * @param codec null if the messages are bare JSON
      * @param call without an argument
      * @param values the values that the caller streams
      */
-    StreamStart begin(HeaderList opening, Call call, Source<byte[]> values) throws Exception {
+    StreamStart begin(
+            HeaderList opening,
+            @Nullable StreamMessageCodec codec,
+            Call call,
+            Source<byte[]> values)
+            throws Exception {
         return switch (CallForm.of(opening).call(opening, EMPTY_OBJECT, calls.codecs())) {
-            case CallForm.DecodedCall called -> begin(opening, called, call, values);
+            case CallForm.DecodedCall called -> begin(opening, codec, called, call, values);
             case CallForm.Refused refused -> refused(refused);
         };
     }
@@ -50,7 +56,11 @@ final class StreamCalls {
     }
 
     private StreamStart begin(
-            HeaderList opening, CallForm.DecodedCall called, Call call, Source<byte[]> values)
+            HeaderList opening,
+            @Nullable StreamMessageCodec codec,
+            CallForm.DecodedCall called,
+            Call call,
+            Source<byte[]> values)
             throws Exception {
         var procedure = calls.procedure(called.procedure());
         if (procedure == null) {
@@ -61,6 +71,10 @@ final class StreamCalls {
             return refused(CallForm.unsupported(called.form().contentType()));
         }
         try {
+            if (codec != null) {
+                codec.agreeOnLayout();
+            }
+
             var withMetadata = call.with(CallMetadata.of(opening));
             var outcome = procedure.call(withArgument(procedure, withMetadata, values));
             return new StreamStart(CallResult.done(EMPTY_OBJECT), outcome);

@@ -3,6 +3,7 @@ package io.doudou.gomicro;
 import io.doudou.call.HeaderList;
 import io.doudou.codec.Codec;
 import io.doudou.codec.Codecs;
+import io.doudou.codec.MessageShape;
 import io.doudou.codec.ProcedureShape;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
@@ -31,6 +32,9 @@ final class StreamMessageCodec {
     // Responses echo its id. Over a transport, another thread sends them.
     private volatile CallForm.DecodedCall last;
 
+    // Present if the caller has another layout.
+    private volatile Optional<MessageShape> callersRequest = Optional.empty();
+
     /**
      * @param called the call in the message that opened the stream
      * @param shape may be empty when the messages are JSON
@@ -51,9 +55,22 @@ final class StreamMessageCodec {
         this.usesProtobufJson = !called.form().isJson();
     }
 
-    /** The content type of its messages. */
+    /**
+     * Compares the caller's layout with the procedure's, before the first message.
+     *
+     * @throws Fault 412 if the caller's messages cannot be read
+     */
+    void agreeOnLayout() {
+        callersRequest = shape.flatMap(own -> MicroCalls.callersRequest(opening, last, own, false));
+    }
+
+    boolean hasOtherLayout() {
+        return callersRequest.isPresent();
+    }
+
+    /** The content type of its responses. */
     String contentType() {
-        return form.contentType(last);
+        return form.contentType(hasOtherLayout() ? last.inOwnJson() : last);
     }
 
     /**
@@ -77,7 +94,8 @@ final class StreamMessageCodec {
             return called.message().length == 0 ? EMPTY_OBJECT : called.message();
         }
         try {
-            return called.form().toJson(shape.orElseThrow().request(), called.message());
+            return called.form()
+                    .toJson(callersRequest.orElse(shape.orElseThrow().request()), called.message());
         } catch (Malformed broken) {
             throw MessageForm.malformed(broken);
         }
@@ -89,7 +107,8 @@ final class StreamMessageCodec {
      * @throws Fault 500 if the value cannot be encoded
      */
     byte[] result(byte[] json) {
-        return enveloped(CallResult.done(last.form().isJson() ? json : encoded(json)));
+        return enveloped(
+                CallResult.done(last.form().isJson() || hasOtherLayout() ? json : encoded(json)));
     }
 
     private byte[] encoded(byte[] json) {

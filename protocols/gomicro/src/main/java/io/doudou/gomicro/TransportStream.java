@@ -36,7 +36,7 @@ final class TransportStream {
     /** Handles the call until it ends. */
     void run() throws Exception {
         var call = calls.call(opening, Value.json(EMPTY));
-        var started = calls.streams().begin(opening, call, new CallerValues());
+        var started = calls.streams().begin(opening, codec, call, new CallerValues());
         if (Thread.currentThread().isInterrupted()) {
             if (started.outcome() instanceof Outcome.Streaming unread) {
                 unread.values().close();
@@ -75,7 +75,11 @@ final class TransportStream {
                     "item.too-large",
                     "An item must not exceed " + Message.BODY_BYTES_MAX + " bytes.");
         }
-        return caller.send(Message.of(body));
+        var message = Message.of(body);
+        return caller.send(
+                codec != null && codec.hasOtherLayout()
+                        ? message.with(Message.CONTENT_TYPE, codec.contentType())
+                        : message);
     }
 
     /** An interrupt means that the caller is gone or the server is stopping. */

@@ -2,8 +2,10 @@ package io.doudou.grpc;
 
 import io.doudou.call.HeaderList;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.layout.Layout;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
+import io.doudou.protobuf.LayoutNegotiation;
 import io.doudou.protobuf.MessageForm;
 import io.doudou.protocol.HttpResponse;
 import io.doudou.protocol.NodeCall;
@@ -26,6 +28,7 @@ final class GrpcClient implements Protocol.Client {
     private static final long TIMEOUT_MAX = 99_999_999;
 
     private final Remote node;
+    private final LayoutNegotiation layouts = new LayoutNegotiation(this::path);
 
     GrpcClient(Remote node) {
         this.node = node;
@@ -38,32 +41,49 @@ final class GrpcClient implements Protocol.Client {
 
     @Override
     public Outcome call(NodeCall call) {
+        return layouts.call(
+                call, !call.isSending(), (layout, isJson) -> send(call, layout, isJson));
+    }
+
+    private Outcome send(NodeCall call, String layout, boolean isJson) {
         var known = call.shape();
-        var form = form(known.isPresent());
+        var form = form(known.isPresent() && !isJson);
         var sent = known.orElse(MessageForm.JSON_SHAPE).request();
         var received = known.orElse(MessageForm.JSON_SHAPE).response();
-        var path = "/" + node.service() + "." + call.procedure().replace('.', '/');
+        var path = path(call.procedure());
         var headers = headers(call, form);
+        if (!layout.isEmpty()) {
+            headers.set(Layout.HEADER, layout);
+        }
         var type = form.contentType();
         var response =
                 call.isSending()
                         ? call.post(path, headers, type, json -> form.fromJson(sent, json))
                         : call.post(path, headers, type, form.message(sent, call.argument()));
+        var responseForm = isJson(response) ? MessageForm.FRAMED_JSON : form;
         try {
             return call.isReceiving()
-                    ? streamOutcome(call, response, form, received)
-                    : read(response, form, received);
+                    ? streamOutcome(call, response, responseForm, received)
+                    : read(response, responseForm, received);
         } catch (Malformed broken) {
             throw new Malformed(call.label() + ": " + broken.getMessage(), broken);
         }
+    }
+
+    private String path(String procedure) {
+        return "/" + node.service() + "." + procedure.replace('.', '/');
+    }
+
+    /** A node with another layout responds in JSON. */
+    private static boolean isJson(HttpResponse response) {
+        return MessageForm.FRAMED_JSON.contentType().equals(response.headers().get("Content-Type"));
     }
 
     private MessageForm form(boolean isKnown) {
         return Optional.of("application/grpc")
                 .filter(type -> isKnown)
                 .flatMap(type -> MessageForm.of(type, node.codecs()))
-                .or(() -> MessageForm.of("application/grpc+json", node.codecs()))
-                .orElseThrow();
+                .orElse(MessageForm.FRAMED_JSON);
     }
 
     private static HeaderList headers(NodeCall call, MessageForm form) {

@@ -2,9 +2,12 @@ package io.doudou.grpc;
 
 import io.doudou.call.HeaderList;
 import io.doudou.codec.Codec;
+import io.doudou.codec.MessageShape;
 import io.doudou.codec.ProcedureShape;
 import io.doudou.fault.Fault;
+import io.doudou.protobuf.CallerLayout;
 import io.doudou.protobuf.MessageForm;
+import io.doudou.protocol.Call;
 import io.doudou.protocol.CallMetadata;
 import io.doudou.protocol.Head;
 import io.doudou.protocol.Incoming;
@@ -19,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -118,33 +122,55 @@ final class GrpcServer implements Protocol.Server {
                     "There is no procedure " + request.head().target() + ".");
         }
         GrpcTimeout.check(headers);
-        var form = form(procedure, headers);
-        var shape = shape(procedure, form);
-        var isGzip = GrpcFrames.isGzip(headers);
-        var call =
-                request.call(Value.json(EMPTY))
-                        .with(CallMetadata.of(headers))
-                        .answeredIn(form.encoding(shape.response()));
-        if (procedure.takesStream()) {
-            var frames = new GrpcFrames(application.messageBytesMax(), isGzip);
-            call = call.with(new RequestMessages(request, frames, form, shape.request()));
-        } else {
-            var message =
-                    GrpcFrames.singleMessage(
-                            request.content(), application.messageBytesMax(), isGzip);
-            call = call.with(form.unframedValue(shape.request(), message));
-        }
-        return reply(request.head(), procedure, form, shape, procedure.call(call));
+        return call(request, procedure);
     }
 
-    /** The encoding of the messages; JSON follows protobuf's mapping if there are descriptors. */
-    private MessageForm form(Procedure procedure, HeaderList headers) {
+    private Reply call(Incoming request, Procedure procedure) throws Exception {
+        var head = request.head();
+        var form = form(procedure, head);
+        var shape = shape(procedure, form);
+        var callers =
+                form.isFramedJson()
+                        ? Optional.<MessageShape>empty()
+                        : CallerLayout.ifDifferent(
+                                head.headers(), head.target(), shape, !procedure.takesStream());
+        var responseForm = callers.isPresent() ? MessageForm.FRAMED_JSON : form;
+        var call =
+                withArgument(request, procedure, form, callers.orElse(shape.request()))
+                        .with(CallMetadata.of(head.headers()))
+                        .answeredIn(responseForm.encoding(shape.response()));
+        return reply(head, procedure, responseForm, shape, procedure.call(call));
+    }
+
+    private Call withArgument(
+            Incoming request, Procedure procedure, MessageForm form, MessageShape shape) {
+        var isGzip = GrpcFrames.isGzip(request.head().headers());
+        if (procedure.takesStream()) {
+            var frames = new GrpcFrames(application.messageBytesMax(), isGzip);
+            return request.call(Value.json(EMPTY))
+                    .with(new RequestMessages(request, frames, form, shape));
+        }
+        var message =
+                GrpcFrames.singleMessage(request.content(), application.messageBytesMax(), isGzip);
+        return request.call(form.unframedValue(shape, message));
+    }
+
+    /**
+     * The encoding of the messages; the JSON of other programs follows protobuf's mapping if there
+     * are descriptors.
+     */
+    private MessageForm form(Procedure procedure, Head head) {
+        var headers = head.headers();
         var header = headers.get(CONTENT_TYPE);
         var type = header == null ? "" : header.split(";", 2)[0].toLowerCase(Locale.ROOT).strip();
         var form = MessageForm.of(type, application.codecs()).orElseThrow(() -> unsupported(type));
-        return form.isFramedJson() && procedure.shape().isPresent()
-                ? form.withJson(jsonMapping)
-                : form;
+        if (!form.isFramedJson()
+                || procedure.shape().isEmpty()
+                || CallerLayout.isStated(headers, head.target())) {
+            return form;
+        }
+        var isMicro = headers.get(MICRO_CONTENT_TYPE) != null;
+        return form.withJson(isMicro ? jsonMapping : MessageForm.withDefaults(jsonMapping));
     }
 
     private static ProcedureShape shape(Procedure procedure, MessageForm form) {
@@ -170,13 +196,13 @@ final class GrpcServer implements Protocol.Server {
             case Outcome.Done done ->
                     new Reply.Whole(
                             200,
-                            responseHeaders(head, done.headers()),
+                            responseHeaders(form.contentType(), done.headers()),
                             message(form, shape, done.value()),
                             GrpcStatus.OK);
             case Outcome.Streaming streaming ->
                     new Reply.Streaming(
                             200,
-                            responseHeaders(head, streaming.headers()),
+                            responseHeaders(form.contentType(), streaming.headers()),
                             new ResponseMessages(
                                     streaming.values(),
                                     json -> message(form, shape, Value.json(json)),
@@ -196,7 +222,7 @@ final class GrpcServer implements Protocol.Server {
     /** Sends gRPC's "trailers-only" response: no message, and the status in the headers. */
     @Override
     public Reply refused(Head head, Outcome.Failed refusal) {
-        var headers = responseHeaders(head, refusal.headers());
+        var headers = responseHeaders(head.headers().get(CONTENT_TYPE), refusal.headers());
         if (refusal.fault().code().equals("encoding.unsupported")) {
             headers.set(GrpcFrames.ACCEPT_ENCODING, GrpcFrames.ACCEPTED);
         }
@@ -213,8 +239,7 @@ final class GrpcServer implements Protocol.Server {
     }
 
     /** The headers of a response, successful or not. */
-    private static HeaderList responseHeaders(Head head, HeaderList from) {
-        var type = head.headers().get(CONTENT_TYPE);
+    private static HeaderList responseHeaders(@Nullable String type, HeaderList from) {
         var responseHeaders = new HeaderList();
         responseHeaders.add(CONTENT_TYPE, type == null ? TYPE : type);
         for (int i = 0; i < from.count(); i++) {

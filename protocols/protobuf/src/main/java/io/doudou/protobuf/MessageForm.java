@@ -6,6 +6,7 @@ import io.doudou.codec.MessageShape;
 import io.doudou.codec.ProcedureShape;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.codec.binary.Encodings;
+import io.doudou.codec.binary.OmittedValue;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
 import io.doudou.option.Option;
@@ -23,6 +24,14 @@ public final class MessageForm {
 
     /** Plain JSON, which services use internally. */
     public static final MessageForm JSON = new MessageForm("application/json", null, false);
+
+    /** Plain JSON, labelled so for a caller that has sent another form. */
+    public static final MessageForm OWN_JSON =
+            new MessageForm("application/json;profile=doudou", null, false);
+
+    /** Plain JSON in gRPC frames. */
+    public static final MessageForm FRAMED_JSON =
+            new MessageForm("application/grpc+json", null, true);
 
     /** The default for messages without a content type. */
     public static final String PROTOBUF = "application/protobuf";
@@ -56,7 +65,7 @@ public final class MessageForm {
             case "" -> of(PROTOBUF, codecs);
             case "application/grpc", "application/grpc+proto" ->
                     codecs.forType(PROTOBUF).map(each -> new MessageForm(contentType, each, true));
-            case "application/grpc+json" -> Optional.of(new MessageForm(contentType, null, true));
+            case "application/grpc+json" -> Optional.of(FRAMED_JSON);
             default ->
                     codecs.forType(contentType)
                             .map(each -> new MessageForm(contentType, each, false));
@@ -89,6 +98,15 @@ public final class MessageForm {
                 : Encodings.protobufJson();
     }
 
+    /**
+     * That mapping for a caller that is no program of go-micro, so that defaults come before zeros.
+     */
+    public static Codec withDefaults(Codec jsonOfCallers) {
+        return jsonOfCallers.equals(Encodings.protobufJson())
+                ? Encodings.protobufJson(OmittedValue.DEFAULT_OR_ZERO)
+                : jsonOfCallers;
+    }
+
     public String contentType() {
         return contentType;
     }
@@ -101,6 +119,11 @@ public final class MessageForm {
     /** Whether messages are plain JSON in a gRPC frame; false after {@link #ofOthers}. */
     public boolean isFramedJson() {
         return codec == null && isFramed;
+    }
+
+    /** Whether it is protobuf or its JSON mapping, which both sides must read with one layout. */
+    public boolean readsOmittedAsZero() {
+        return Encodings.protobuf().equals(codec) || Encodings.protobufJson().equals(codec);
     }
 
     /** Whether each message has a gRPC frame header. */

@@ -44,14 +44,13 @@ class EvolvingTest {
     }
 
     @Test
-    void anUnknownConstantDoesNotFailTheRestOfTheResponse() throws Exception {
-        var orders = JsonReader.readAnswer(bytes(ORDERS), codec("LIST_OF_ORDER"), problems);
-        assertThat(problems.list()).isEmpty();
-        assertThat(orders)
-                .hasToString(
-                        "[Order[id=1, color=RED, size=SMALL, colors=[], named={}],"
-                                + " Order[id=2, color=null, size=OTHER, colors=[RED, GREEN],"
-                                + " named={b=RED}]]");
+    void anUnknownConstantInAResponseIsRefusedUnlessTheEnumHasOneForIt() throws Exception {
+        JsonReader.readAnswer(bytes(ORDERS), codec("LIST_OF_ORDER"), problems);
+
+        assertThat(problems.list())
+                .extracting(Problem::name)
+                .containsExactly("answer[1].color", "answer[1].colors[1]", "answer[1].named.a");
+        assertThat(problems.list().getFirst().detail()).contains("RED, GREEN", "@IfUnknown");
     }
 
     @Test

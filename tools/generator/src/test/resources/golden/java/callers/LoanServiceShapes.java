@@ -20,7 +20,7 @@ final class LoanServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("callers");
+        var shapes = ServiceShapes.of("callers").fromJava();
         shapes.record("DeleteLoanRequest").field("book", Cardinality.ONE, FieldKind.INT64);
         shapes.record("Empty");
         shapes.record("PostLoanRequest").field("book", Cardinality.ONE, FieldKind.INT64);

@@ -20,7 +20,7 @@ final class ThingServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("changes");
+        var shapes = ServiceShapes.of("changes").fromJava();
         shapes.record("Part").field("size", Cardinality.ONE, FieldKind.INT32);
         shapes.record("ThingChange")
                 .field("name", Cardinality.OPTIONAL, FieldKind.STRING)

@@ -20,7 +20,7 @@ final class LoanServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("checks");
+        var shapes = ServiceShapes.of("checks").fromJava();
         shapes.record("Loan")
                 .field("books", Cardinality.MANY, FieldKind.STRING)
                 .field("remark", Cardinality.ONE, FieldKind.STRING)

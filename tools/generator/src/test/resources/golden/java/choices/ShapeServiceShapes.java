@@ -20,7 +20,7 @@ final class ShapeServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("choices");
+        var shapes = ServiceShapes.of("choices").fromJava();
         shapes.record("Circle").field("radius", Cardinality.ONE, FieldKind.DOUBLE);
         shapes.record("FailedOfShape").field("reason", Cardinality.ONE, FieldKind.STRING);
         shapes.record("Group").field("parts", Cardinality.MANY, "Shape");

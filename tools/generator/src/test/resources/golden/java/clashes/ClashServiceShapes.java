@@ -20,7 +20,7 @@ final class ClashServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("clashes");
+        var shapes = ServiceShapes.of("clashes").fromJava();
         shapes.constants("Color", "RED");
         shapes.record("Cat").field("name", Cardinality.ONE, FieldKind.STRING);
         shapes.record("CatFields").field("name", Cardinality.ONE, FieldKind.STRING);

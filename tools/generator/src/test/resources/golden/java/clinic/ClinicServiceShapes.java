@@ -20,7 +20,7 @@ final class ClinicServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("clinic");
+        var shapes = ServiceShapes.of("clinic").fromJava();
         shapes.record("ClinicError")
                 .field("status", Cardinality.ONE, FieldKind.INT32)
                 .field("error", Cardinality.ONE, FieldKind.STRING)

@@ -20,7 +20,7 @@ final class OrderEventsShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("events");
+        var shapes = ServiceShapes.of("events").fromJava();
         shapes.record("Delivered")
                 .field("id", Cardinality.ONE, FieldKind.INT64)
                 .field("at", Cardinality.ONE, FieldKind.TEXT);

@@ -20,7 +20,7 @@ final class EvolvingServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("evolving");
+        var shapes = ServiceShapes.of("evolving").fromJava();
         shapes.constants("Color", "RED", "GREEN");
         shapes.constants("Size", "SMALL", "OTHER");
         shapes.record("Account")

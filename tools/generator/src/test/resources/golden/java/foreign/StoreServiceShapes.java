@@ -20,7 +20,7 @@ final class StoreServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("foreign");
+        var shapes = ServiceShapes.of("foreign").fromJava();
         shapes.constants("Level", "in-stock", "sold out");
         shapes.record("Company").field("vat-number", Cardinality.ONE, FieldKind.STRING);
         shapes.record("Item")

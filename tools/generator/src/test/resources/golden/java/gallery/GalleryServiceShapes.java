@@ -20,24 +20,32 @@ final class GalleryServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("gallery");
+        var shapes = ServiceShapes.of("gallery").fromJava();
         shapes.constants("Wood", "OAK", "ASH");
         shapes.record("Area")
                 .field("from", Cardinality.ONE, FieldKind.INT32)
-                .field("to", Cardinality.ONE, FieldKind.INT32);
+                .withDefault()
+                .field("to", Cardinality.ONE, FieldKind.INT32)
+                .withDefault();
         shapes.record("Frame")
                 .field("name", Cardinality.ONE, FieldKind.STRING)
                 .field("width", Cardinality.ONE, FieldKind.INT32)
-                .field("wood", Cardinality.ONE, "Wood");
+                .withDefault()
+                .field("wood", Cardinality.ONE, "Wood")
+                .withDefault();
         shapes.record("GalleryError")
                 .field("error", Cardinality.ONE, FieldKind.STRING)
                 .field("message", Cardinality.ONE, FieldKind.STRING)
                 .field("path", Cardinality.ONE, FieldKind.STRING);
         shapes.record("FramesRequest")
                 .field("size", Cardinality.ONE, FieldKind.INT32)
+                .withDefault()
                 .field("wood", Cardinality.ONE, "Wood")
+                .withDefault()
                 .field("from", Cardinality.ONE, FieldKind.INT32)
-                .field("to", Cardinality.ONE, FieldKind.INT32);
+                .withDefault()
+                .field("to", Cardinality.ONE, FieldKind.INT32)
+                .withDefault();
         shapes.value("ListOfFrame").field("value", Cardinality.MANY, "Frame");
         shapes.record("NamesRequest");
         shapes.value("ListOfString").field("value", Cardinality.MANY, FieldKind.STRING);

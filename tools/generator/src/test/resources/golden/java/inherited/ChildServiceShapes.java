@@ -20,7 +20,7 @@ final class ChildServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("inherited");
+        var shapes = ServiceShapes.of("inherited").fromJava();
         shapes.record("Child").field("name", Cardinality.ONE, FieldKind.STRING);
         shapes.record("GetAllRequest");
         shapes.value("ListOfChild").field("value", Cardinality.MANY, "Child");

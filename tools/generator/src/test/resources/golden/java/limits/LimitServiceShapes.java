@@ -20,7 +20,7 @@ final class LimitServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("limits");
+        var shapes = ServiceShapes.of("limits").fromJava();
         shapes.record("Limited")
                 .field("between", Cardinality.ONE, FieldKind.INT32)
                 .field("large", Cardinality.ONE, FieldKind.INT64)

@@ -20,7 +20,7 @@ final class OrderServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("locked");
+        var shapes = ServiceShapes.of("locked").fromJava();
         shapes.constants("State", "NEW", "", "SENT", "PAID");
         shapes.record("Card").field("number", Cardinality.ONE, FieldKind.STRING);
         shapes.record("Cash");

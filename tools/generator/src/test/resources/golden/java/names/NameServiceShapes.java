@@ -20,7 +20,7 @@ final class NameServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("names");
+        var shapes = ServiceShapes.of("names").fromJava();
         shapes.constants("Call", "CALL");
         shapes.constants("Input", "INPUT");
         shapes.constants("Request", "REQUEST");

@@ -20,7 +20,7 @@ final class PlaceServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("places");
+        var shapes = ServiceShapes.of("places").fromJava();
         shapes.constants("Kind", "SMALL", "LARGE");
         shapes.record("Bound")
                 .field("to", Cardinality.ONE, FieldKind.INT32)

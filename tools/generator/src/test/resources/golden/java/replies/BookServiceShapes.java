@@ -20,7 +20,7 @@ final class BookServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("replies");
+        var shapes = ServiceShapes.of("replies").fromJava();
         shapes.record("Book")
                 .field("id", Cardinality.ONE, FieldKind.INT64)
                 .field("title", Cardinality.ONE, FieldKind.STRING);

@@ -20,7 +20,7 @@ final class UserServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("shop");
+        var shapes = ServiceShapes.of("shop").fromJava();
         shapes.record("FileInfo")
                 .field("name", Cardinality.ONE, FieldKind.STRING)
                 .field("size", Cardinality.ONE, FieldKind.INT64);

@@ -20,7 +20,7 @@ final class StreamServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("streams");
+        var shapes = ServiceShapes.of("streams").fromJava();
         shapes.record("Price")
                 .field("name", Cardinality.ONE, FieldKind.STRING)
                 .field("cents", Cardinality.ONE, FieldKind.INT32);

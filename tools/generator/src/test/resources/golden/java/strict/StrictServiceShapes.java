@@ -20,7 +20,7 @@ final class StrictServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("strict");
+        var shapes = ServiceShapes.of("strict").fromJava();
         shapes.record("Cat").field("name", Cardinality.ONE, FieldKind.STRING);
         shapes.record("Page").field("size", Cardinality.ONE, FieldKind.INT32);
         shapes.choice("Pet", "type").field("Cat", Cardinality.OPTIONAL, "Cat");

@@ -20,7 +20,7 @@ final class TypeServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("types");
+        var shapes = ServiceShapes.of("types").fromJava();
         shapes.constants("Color", "RED", "GREEN", "BLUE");
         shapes.record("Arrays")
                 .field("booleans", Cardinality.MANY, FieldKind.BOOL)

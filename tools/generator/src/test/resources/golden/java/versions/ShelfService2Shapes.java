@@ -20,7 +20,7 @@ final class ShelfService2Shapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("versions");
+        var shapes = ServiceShapes.of("versions").fromJava();
         shapes.record("Shelf")
                 .field("id", Cardinality.ONE, FieldKind.INT64)
                 .field("books", Cardinality.MANY, FieldKind.STRING);

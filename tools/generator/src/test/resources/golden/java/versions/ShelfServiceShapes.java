@@ -21,7 +21,7 @@ final class ShelfServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("versions");
+        var shapes = ServiceShapes.of("versions").fromJava();
         shapes.record("ShelfRequest").field("id", Cardinality.ONE, FieldKind.INT64);
         shapes.value("ListOfString").field("value", Cardinality.MANY, FieldKind.STRING);
         shapes.record("HallsRequest");

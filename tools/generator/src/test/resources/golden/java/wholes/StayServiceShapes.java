@@ -20,7 +20,7 @@ final class StayServiceShapes {
     }
 
     private static ServiceShapes describe() {
-        var shapes = ServiceShapes.of("wholes");
+        var shapes = ServiceShapes.of("wholes").fromJava();
         shapes.record("Range")
                 .field("min", Cardinality.ONE, FieldKind.INT32)
                 .field("max", Cardinality.ONE, FieldKind.INT32);

@@ -1,6 +1,7 @@
 package io.doudou.codec.binary;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.codec.Codec;
 import io.doudou.codec.Codecs;
 
@@ -12,8 +13,8 @@ public final class Encodings {
 
     private static final Codec PROTOBUF = new Protobuf();
     private static final Codec RAW = new RawBytes();
-    private static final Codec PROTOBUF_JSON = new ProtobufJson(false);
-    private static final Codec EXACT_PROTOBUF_JSON = new ProtobufJson(true);
+    private static final Codec PROTOBUF_JSON = new ProtobufJson(false, OmittedValue.ZERO);
+    private static final Codec EXACT_PROTOBUF_JSON = new ProtobufJson(true, OmittedValue.ZERO);
     private static final List<Codec> ALL =
             List.of(PROTOBUF, MessagePack.PLAIN, MessagePack.RPC, RAW);
     private static final Codecs STANDARD = Codecs.of(ALL);
@@ -41,6 +42,15 @@ public final class Encodings {
      */
     public static Codec protobufJson() {
         return PROTOBUF_JSON;
+    }
+
+    /**
+     * Like {@link #protobufJson()}, for a writer that may mean something else by leaving a value
+     * out.
+     */
+    @Experimental
+    public static Codec protobufJson(OmittedValue omitted) {
+        return new ProtobufJson(false, omitted);
     }
 
     /**

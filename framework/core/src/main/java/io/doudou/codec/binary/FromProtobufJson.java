@@ -49,22 +49,28 @@ final class FromProtobufJson {
     private final JsonParser in;
     private final JsonWriter out;
     private final int jsonBytesMax;
+    private final OmittedValue omitted;
 
-    private FromProtobufJson(JsonParser in, JsonWriter out, int jsonBytesMax) {
+    private FromProtobufJson(
+            JsonParser in, JsonWriter out, int jsonBytesMax, OmittedValue omitted) {
         this.in = in;
         this.out = out;
         this.jsonBytesMax = jsonBytesMax;
+        this.omitted = omitted;
     }
 
     /** The converted JSON; the message itself when it is not JSON. */
-    static byte[] json(MessageShape shape, byte[] message) {
+    static byte[] json(MessageShape shape, byte[] message, OmittedValue omitted) {
         var max = Codec.jsonBytesMax(message.length);
         try {
             StrictText.of(message, 0, message.length);
             return JsonWriter.write(
                     (out, read) ->
                             JsonInput.read(
-                                    read, in -> new FromProtobufJson(in, out, max).document(shape)),
+                                    read,
+                                    in ->
+                                            new FromProtobufJson(in, out, max, omitted)
+                                                    .document(shape)),
                     message.length == 0 ? EMPTY_OBJECT : message);
         } catch (IllegalArgumentException noJson) {
             return message;
@@ -131,7 +137,7 @@ final class FromProtobufJson {
         }
         for (int i = 0; i < seen.length; i++) {
             var field = shape.fields().get(i);
-            if (!seen[i] && field.hasZero()) {
+            if (!seen[i] && omitted.isZero(field)) {
                 out.name(field.name());
                 zero(field);
             }
@@ -151,7 +157,9 @@ final class FromProtobufJson {
     }
 
     private void valueOrZero(FieldShape field) throws IOException {
-        if (in.currentToken() == JsonToken.VALUE_NULL && field.hasZero()) {
+        if (in.currentToken() == JsonToken.VALUE_NULL
+                && omitted != OmittedValue.ABSENT
+                && field.hasZero()) {
             zero(field);
         } else {
             field(field);
@@ -260,7 +268,12 @@ final class FromProtobufJson {
                 return;
             }
         }
-        raw(number);
+        // As a name, an unknown number becomes the @IfUnknown constant.
+        if (field.enumeration().number(number) < 0) {
+            out.value(number);
+        } else {
+            raw(number);
+        }
     }
 
     /** Strips the enum-name prefix that a constant may have in protobuf. */
@@ -406,7 +419,7 @@ final class FromProtobufJson {
             in.nextToken();
             valueOrZero(field);
             skipRest();
-        } else if (first == null && field.hasZero()) {
+        } else if (first == null && omitted.isZero(field)) {
             zero(field);
         } else {
             out.beginObject();

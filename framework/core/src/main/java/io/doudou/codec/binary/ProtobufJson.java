@@ -16,7 +16,7 @@ import java.util.List;
  * @param isExact whether to write exactly what protobuf libraries such as Go's {@code protojson}
  *     require: they reject unknown members
  */
-record ProtobufJson(boolean isExact) implements Codec {
+record ProtobufJson(boolean isExact, OmittedValue omitted) implements Codec {
 
     private static final List<String> CONTENT_TYPES = List.of("application/json");
     private static final List<String> EXACT_TYPES = List.of("application/protobuf+json");
@@ -34,7 +34,7 @@ record ProtobufJson(boolean isExact) implements Codec {
     /** Returns invalid JSON unchanged: its reader reports where it breaks. */
     @Override
     public byte[] toJson(MessageShape shape, byte[] message) {
-        return FromProtobufJson.json(shape, message);
+        return FromProtobufJson.json(shape, message, omitted);
     }
 
     @Override

@@ -204,6 +204,7 @@ final class ProtobufReader {
         scan.seek(scan.begin(entry));
         while (scan.position() < scan.end(entry)) {
             number(field, scan.end(entry));
+            checkSize();
         }
     }
 
@@ -302,13 +303,11 @@ final class ProtobufReader {
     private void number(FieldShape field, int end) {
         switch (field.kind()) {
             case BOOL -> out.value(scan.varint(end) != 0);
-            // Negative numbers are encoded with 64 bits, and other versions may use 64 bits for
-            // all.
-            case INT32 -> out.value((long) (int) scan.varint(end));
+            case INT32 -> out.value(in32Bits(field, end));
             case INT64, UINT64 -> out.value(scan.varint(end));
-            case UINT32 -> out.value(scan.varint(end) & 0xFFFFFFFFL);
+            case UINT32 -> out.value(in32Bits(field, end));
             case SINT32 -> {
-                int value = (int) scan.varint(end);
+                int value = (int) in32Bits(field, end);
                 out.value((long) ((value >>> 1) ^ -(value & 1)));
             }
             case SINT64 -> {
@@ -318,7 +317,7 @@ final class ProtobufReader {
             case FIXED32 -> out.value(scan.fixed32(end) & 0xFFFFFFFFL);
             case SFIXED32 -> out.value((long) scan.fixed32(end));
             case FIXED64, SFIXED64 -> out.value(scan.fixed64(end));
-            case ENUM -> constant(field, (int) scan.varint(end));
+            case ENUM -> constant(field, (int) in32Bits(field, end));
             case FLOAT -> {
                 var value = Float.intBitsToFloat(scan.fixed32(end));
                 checkFinite(value);
@@ -334,17 +333,27 @@ final class ProtobufReader {
         }
     }
 
+    private long in32Bits(FieldShape field, int end) {
+        long value = scan.varint(end);
+        if (!ProtobufWire.fits32Bits(field.kind(), value)) {
+            throw scan.malformed("has a number of more than 32 bits for " + field.name());
+        }
+        return value;
+    }
+
     private void checkFinite(double value) {
         if (!Double.isFinite(value)) {
             throw scan.malformed("has " + value + " where a number must be");
         }
     }
 
-    /** The JSON reader reports an unknown number, listing the known constants. */
+    /** An unknown number becomes an unknown name: the {@code @IfUnknown} constant, or a problem. */
     private void constant(FieldShape field, int number) {
         var constants = field.enumeration().constants();
         if (number >= 0 && number < constants.size() && !constants.get(number).isEmpty()) {
             out.value(constants.get(number));
+        } else if (field.enumeration().number(Integer.toString(number)) < 0) {
+            out.value(Integer.toString(number));
         } else {
             out.value((long) number);
         }

@@ -32,6 +32,12 @@ final class ProtobufWire {
 
     private ProtobufWire() {}
 
+    /** Whether a varint is in the range of a 32-bit type. Google's libraries cut off the rest. */
+    static boolean fits32Bits(FieldKind kind, long varint) {
+        var isUnsigned = kind == FieldKind.UINT32 || kind == FieldKind.SINT32;
+        return isUnsigned ? varint >>> Integer.SIZE == 0 : varint == (int) varint;
+    }
+
     /** The wire type for one value of a kind. */
     static int type(FieldKind kind) {
         return switch (kind) {

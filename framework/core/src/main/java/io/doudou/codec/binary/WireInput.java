@@ -165,13 +165,10 @@ final class WireInput {
     /** Reads an integer in the encoding of this type. */
     long integer(FieldKind kind) {
         return switch (kind) {
-            // Negative numbers are encoded with 64 bits, and other versions may use 64 bits for
-            // all.
-            case INT32 -> (int) varint();
+            case INT32, UINT32 -> in32Bits(kind);
             case INT64, UINT64 -> varint();
-            case UINT32 -> varint() & 0xFFFFFFFFL;
             case SINT32 -> {
-                int value = (int) varint();
+                int value = (int) in32Bits(kind);
                 yield (value >>> 1) ^ -(value & 1);
             }
             case SINT64 -> {
@@ -183,6 +180,14 @@ final class WireInput {
             case FIXED64, SFIXED64 -> fixed64();
             default -> throw new FallbackToJson();
         };
+    }
+
+    long in32Bits(FieldKind kind) {
+        long value = varint();
+        if (!ProtobufWire.fits32Bits(kind, value)) {
+            throw new FallbackToJson();
+        }
+        return value;
     }
 
     int fixed32() {

@@ -144,7 +144,7 @@ final class WireReader extends JsonReader {
     @Override
     public int intValue() {
         if (current.kind == FieldKind.INT32 && !isAbsent) {
-            return (int) in.varint();
+            return (int) in.in32Bits(FieldKind.INT32);
         }
         long value = longValue();
         if (value != (int) value) {
@@ -252,7 +252,7 @@ final class WireReader extends JsonReader {
     }
 
     private String constant() {
-        long number = isAbsent ? 0 : (int) in.varint();
+        long number = isAbsent ? 0 : in.varint();
         var constants = current.shape().enumeration().constants();
         if (number < 0 || number >= constants.size() || constants.get((int) number).isEmpty()) {
             throw new FallbackToJson();

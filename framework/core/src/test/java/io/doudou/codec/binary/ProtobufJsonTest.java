@@ -199,7 +199,7 @@ class ProtobufJsonTest {
     @Test
     void invalidValuesAreKeptForTheReaderToReport() {
         assertThat(read("Parcel", "{\"orderId\":\"seven\",\"state\":9,\"parts\":5}"))
-                .isEqualTo("{\"orderId\":\"seven\",\"state\":9,\"parts\":5}");
+                .isEqualTo("{\"orderId\":\"seven\",\"state\":\"9\",\"parts\":5}");
         assertThat(read("Parcel", "{\"orderId\":")).isEqualTo("{\"orderId\":");
         assertThat(read("Parcel", "{\"orderId\":1,\"orderId\":2}"))
                 .startsWith("{\"orderId\":1,\"orderId\":2");

@@ -39,6 +39,7 @@ class ProtobufOracleTest {
      */
     private static final List<String> STRICTER =
             List.of(
+                    "number of more than 32 bits",
                     "where a number must be",
                     "seconds, which is out of range",
                     "has a tag of more than 32 bits",

@@ -1,6 +1,7 @@
 package io.doudou.gateway.forward;
 
 import io.doudou.call.HeaderList;
+import io.doudou.codec.layout.Layout;
 import io.doudou.fault.Fault;
 import io.doudou.http.text.AddressRanges;
 import io.doudou.http.text.HeaderNames;
@@ -52,7 +53,8 @@ record ClientHeaders(AddressRanges trusted) {
         // Backwards, because removing a name moves the later ones.
         for (int i = headers.count() - 1; i >= 0; i = Math.min(i, headers.count()) - 1) {
             var name = headers.name(i);
-            if (NEVER.has(name) || (OF_PROXIES.has(name) && !isBelieved(name, peer))) {
+            if ((NEVER.has(name) && !name.equalsIgnoreCase(Layout.HEADER))
+                    || (OF_PROXIES.has(name) && !isBelieved(name, peer))) {
                 headers.remove(name);
             } else if (name.equalsIgnoreCase(HeaderNames.COOKIE)) {
                 cookies++;

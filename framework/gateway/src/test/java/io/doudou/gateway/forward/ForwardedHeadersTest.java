@@ -120,6 +120,13 @@ class ForwardedHeadersTest {
     }
 
     @Test
+    void theLayoutOfACallersMessagesReachesTheNode() throws Exception {
+        stage.client(node(RawNode.ok("1"))).get("/", "Micro-Layout: /shop.Shop/Buy 1");
+
+        assertThat(receivedHead()).contains("Micro-Layout: /shop.Shop/Buy 1");
+    }
+
+    @Test
     void connectionRemovesTheClientsHeadersButNotThoseOfTheGateway() throws Exception {
         stage.client(node(RawNode.ok("1")))
                 .get(

@@ -20,8 +20,22 @@ public record Field(
         FieldKind kind,
         String type,
         boolean isFixed,
+        boolean hasDefault,
         String doc,
         Origin origin) {
+
+    /** A field without {@code @Default}. */
+    Field(
+            int number,
+            String name,
+            Cardinality cardinality,
+            FieldKind kind,
+            String type,
+            boolean isFixed,
+            String doc,
+            Origin origin) {
+        this(number, name, cardinality, kind, type, isFixed, false, doc, origin);
+    }
 
     /** Whether the field has one of protobuf's well-known types. */
     public boolean isWellKnown() {
@@ -30,17 +44,23 @@ public record Field(
 
     /** A copy with another cardinality. */
     Field with(Cardinality other) {
-        return new Field(number, name, other, kind, type, isFixed, doc, origin);
+        return new Field(number, name, other, kind, type, isFixed, hasDefault, doc, origin);
+    }
+
+    /** A copy with or without {@code @Default}. */
+    Field withDefault(boolean other) {
+        return new Field(number, name, cardinality, kind, type, isFixed, other, doc, origin);
     }
 
     /** A copy with another field number. */
     Field withNumber(int other) {
-        return new Field(other, name, cardinality, kind, type, isFixed, doc, origin);
+        return new Field(other, name, cardinality, kind, type, isFixed, hasDefault, doc, origin);
     }
 
     /** A copy with another message or enum name as its type. */
     Field withType(String otherType) {
-        return new Field(number, name, cardinality, kind, otherType, isFixed, doc, origin);
+        return new Field(
+                number, name, cardinality, kind, otherType, isFixed, hasDefault, doc, origin);
     }
 
     /**

@@ -38,6 +38,11 @@ public record Shapes(
         return !own.isEmpty() && own.stream().allMatch(Field::isFixed);
     }
 
+    /** Whether no message was generated from a {@code .proto} file. */
+    public boolean isFromJava() {
+        return messages.stream().flatMap(each -> each.fields().stream()).noneMatch(Field::isFixed);
+    }
+
     /** A copy with renamed messages and enums. */
     Shapes renamed(UnaryOperator<String> names) {
         return new Shapes(

@@ -116,6 +116,7 @@ public final class ShapesReader {
         var fields = new ArrayList<Field>();
         for (var each : record.components()) {
             add(fields, each.wireName(), each.use(), each.wire(), each.doc(), each.origin());
+            fields.add(fields.removeLast().withDefault(each.hints().defaultValue().isPresent()));
         }
         var owner = owner(record.javaName(), record.arguments());
         return message(record.name(), owner, Form.RECORD, "", record.doc(), fields);
@@ -230,6 +231,8 @@ public final class ShapesReader {
             var cardinality = cardinality(use, isOptional);
             var name = parameter.wireName();
             add(fields, name, use, cardinality, parameter.wire(), parameter.doc(), origin);
+            fields.add(
+                    fields.removeLast().withDefault(parameter.hints().defaultValue().isPresent()));
             return;
         }
         var within = isOptional || parameter.use().nullable();

@@ -91,7 +91,9 @@ final class ShapesWriter {
                         .addModifiers(Modifier.PRIVATE, Modifier.STATIC)
                         .returns(ModuleClasses.SERVICE_SHAPES)
                         .addStatement(
-                                "var shapes = $T.of($S)",
+                                shapes.isFromJava()
+                                        ? "var shapes = $T.of($S).fromJava()"
+                                        : "var shapes = $T.of($S)",
                                 ModuleClasses.SERVICE_SHAPES,
                                 packageName());
         statements.forEach(each -> code.addStatement("$L", each));
@@ -132,11 +134,11 @@ final class ShapesWriter {
         return CodeBlock.of("shapes.constants($S, $L)", type.name(), CodeBlock.join(names, ", "));
     }
 
-    /** Whether it is a record whose fields are numbered by position. */
+    /** Whether it is a record whose fields are numbered by position, and have no default. */
     private static boolean isPlain(Message message) {
         int next = 1;
         for (var field : message.fields()) {
-            if (field.number() != next++) {
+            if (field.number() != next++ || field.hasDefault()) {
                 return false;
             }
         }
@@ -166,7 +168,7 @@ final class ShapesWriter {
             if (field.number() != next) {
                 code.add(".at($L)", field.number());
             }
-            code.add(field(field));
+            code.add(field(field)).add(field.hasDefault() ? ".withDefault()" : "");
             next = field.number() + 1;
         }
         return code.build();

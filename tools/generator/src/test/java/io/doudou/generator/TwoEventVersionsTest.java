@@ -1,0 +1,171 @@
+package io.doudou.generator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.doudou.broker.Broker;
+import io.doudou.broker.Delivery;
+import io.doudou.broker.Listeners;
+import io.doudou.broker.Message;
+import io.doudou.broker.Publisher;
+import io.doudou.broker.StoredMessages;
+import io.doudou.broker.SubscriptionOptions;
+import io.doudou.codec.binary.Encodings;
+import io.doudou.fault.Malformed;
+import io.doudou.fault.Problems;
+import io.doudou.time.Ticker;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+
+/** Events that another version of their record has written, or another kind of program. */
+class TwoEventVersionsTest {
+
+    private static final String SOURCE =
+            """
+            package shop;
+
+            import io.doudou.service.*;
+
+            public interface Events {
+                enum Size { SMALL, @IfUnknown OTHER }
+                record First(long id, long cents) {}
+                record Grown(@Default("1") int count, long cents, long id) {}
+                record Stricter(long id, long cents, Size size) {}
+                record Narrow(int id) {}
+
+                @Topic("FIRST") void first(First event);
+                @Topic("GROWN") void grown(Grown event);
+                @Topic("STRICTER") void stricter(Stricter event);
+                @Topic("NARROW") void narrow(Narrow event);
+            }
+            """;
+
+    private static final Message WITHOUT_CENTS =
+            Message.of("{\"id\":7}").with(Message.CONTENT_TYPE, "application/json");
+
+    private static Compiled compiled;
+
+    @BeforeAll
+    static void compile(@TempDir Path folder) throws Exception {
+        compiled = Compiled.file(Files.writeString(folder.resolve("Events.java"), SOURCE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"json", "protobuf", "msgpack"})
+    void aValueThatThePublisherLacksGetsItsDefaultOrIsRefused(String encoding) throws Exception {
+        var event = published(encoding);
+
+        assertThat(read("FIRST", event)).isEqualTo("First[id=7, cents=0]");
+        assertThat(read("GROWN", event)).isEqualTo("Grown[count=1, cents=0, id=7]");
+        assertThatThrownBy(() -> read("STRICTER", event))
+                .isInstanceOf(Malformed.class)
+                .hasMessageContaining("event.size is required");
+    }
+
+    @Test
+    void anEventThatAnEarlierReleaseStoredOpensAndGetsNoZeros() throws Exception {
+        var stored = StoredMessages.fromStore(WITHOUT_CENTS.with("Tenant", "acme"));
+
+        assertThat(read("NARROW", stored)).isEqualTo("Narrow[id=7]");
+        assertThatThrownBy(() -> read("FIRST", stored))
+                .hasMessageContaining("event.cents is required");
+    }
+
+    @Test
+    void anUnknownProducerGetsDefaultsAndMayLeaveOutZeros() throws Exception {
+        assertThat(read("GROWN", WITHOUT_CENTS)).isEqualTo("Grown[count=1, cents=0, id=7]");
+    }
+
+    @Test
+    void goMicroLeavesOutZerosWhateverTheDefault() throws Exception {
+        assertThat(read("GROWN", WITHOUT_CENTS.with("Micro-Id", "1")))
+                .isEqualTo("Grown[count=0, cents=0, id=7]");
+    }
+
+    @Test
+    void headersThatAProgramCopiesToAnotherEventSayNothingAboutIt() throws Exception {
+        var json = Message.of(published("json").header(), WITHOUT_CENTS.body());
+        var binary = Message.of(published("protobuf").header(), protobuf("0802").body());
+
+        assertThat(read("FIRST", json)).isEqualTo("First[id=7, cents=0]");
+        assertThat(read("GROWN", binary)).isEqualTo("Grown[count=2, cents=0, id=0]");
+    }
+
+    @Test
+    void theLayoutHeaderTurnsNoOtherHeaderIntoMetadata() throws Exception {
+        assertThat(published("json").with("source", "import").scope().metadata()).isEmpty();
+    }
+
+    @Test
+    void anUnknownNumberIsTheFallbackConstant() throws Exception {
+        assertThat(read("STRICTER", protobuf("1809"))).contains("size=OTHER");
+        assertThat(read("STRICTER", Message.of("{\"size\":9}"))).contains("size=OTHER");
+    }
+
+    @Test
+    void aNumberThatIsTooLargeForAnIntIsRefused() throws Exception {
+        var fiveBillion = protobuf("0880e497d012");
+        var shape = compiled.shapes("shop.Events").topic("NARROW").orElseThrow();
+        var codec = compiled.codec("shop.Events", "NARROW");
+
+        assertThat(read("FIRST", fiveBillion)).contains("id=5000000000");
+        assertThat(read("NARROW", protobuf("08ffffffffffffffffff01"))).contains("id=-1");
+        assertThatThrownBy(
+                        () ->
+                                Encodings.protobuf()
+                                        .readAnswer(
+                                                shape, fiveBillion.body(), codec, new Problems()))
+                .hasMessageContaining("more than 32 bits for id");
+    }
+
+    private static Message protobuf(String hex) {
+        return Message.of(HexFormat.of().parseHex(hex))
+                .with(Message.CONTENT_TYPE, "application/protobuf");
+    }
+
+    private static Message published(String encoding) throws Exception {
+        var codec = compiled.codec("shop.Events", "FIRST");
+        var shape = compiled.shapes("shop.Events").topic("FIRST").orElseThrow();
+        var received = new CompletableFuture<Message>();
+        try (var broker = Broker.inMemory(Ticker.system(), new Random(1))) {
+            broker.subscribe(
+                    "orders",
+                    delivery -> received.complete(delivery.message()),
+                    SubscriptionOptions.queue("test"));
+            Encodings.standard()
+                    .named(encoding)
+                    .map(other -> Publisher.encoded(broker, "orders", codec, other, shape))
+                    .orElseGet(() -> Publisher.json(broker, "orders", codec))
+                    .publish(
+                            compiled.type("shop.Events$First")
+                                    .getConstructors()[0]
+                                    .newInstance(7, 0));
+            return received.get();
+        }
+    }
+
+    private static String read(String version, Message event) throws Exception {
+        var shapes = compiled.shapes("shop.Events");
+        var read = new ArrayList<>();
+        var listeners =
+                Listeners.none()
+                        .json(
+                                version,
+                                compiled.codec("shop.Events", version),
+                                () -> shapes,
+                                read::add);
+        listeners.list().getFirst().receiver().receive(new Delivery(version, event, 1));
+        return read.getFirst().toString();
+    }
+}
