@@ -3,7 +3,6 @@ package io.doudou.registry;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -134,18 +133,14 @@ final class MemoryRegistry implements Registry {
 
     /** The nodes by version; the node that joined last determines the service's metadata. */
     private List<Service> snapshot(String name) {
-        var versions = new LinkedHashMap<String, Service>();
-        var nodes = new HashMap<String, List<Node>>();
+        var versions = new LinkedHashMap<String, List<Service>>();
         for (var each : registrations.getOrDefault(name, Map.of()).values()) {
             if (each.isListed()) {
-                versions.put(each.service.version(), each.service);
-                nodes.computeIfAbsent(each.service.version(), _ -> new ArrayList<>())
-                        .add(each.node);
+                versions.computeIfAbsent(each.service.version(), _ -> new ArrayList<>())
+                        .add(each.service.withNodes(List.of(each.node)));
             }
         }
-        versions.replaceAll(
-                (version, last) -> last.withNodes(nodes.getOrDefault(version, List.of())));
-        return List.copyOf(versions.values());
+        return versions.values().stream().map(all -> all.getLast().withNodesOf(all)).toList();
     }
 
     private void requireOpen() {

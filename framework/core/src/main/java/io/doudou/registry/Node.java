@@ -1,6 +1,7 @@
 package io.doudou.registry;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 
 import java.util.Map;
 
@@ -20,5 +21,14 @@ import java.util.Map;
 public record Node(String id, String address, Map<String, String> metadata) {
     public Node {
         metadata = Map.copyOf(metadata);
+    }
+
+    /**
+     * Whether it wants calls. A node that is drained or not ready has the metadata {@code
+     * doudou-serving=false}, and is chosen only when no other is left.
+     */
+    @Experimental
+    public boolean isServing() {
+        return !"false".equals(metadata.get("doudou-serving"));
     }
 }

@@ -1,9 +1,15 @@
 package io.doudou.registry;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -12,7 +18,8 @@ import java.util.stream.Stream;
  * @param name {@code usersvc}
  * @param version any text, often empty
  * @param metadata of the service, shared by its nodes
- * @param endpoints its operations; may be empty when the registry does not store them
+ * @param endpoints the operations of any of its nodes; may be empty when the registry does not
+ *     store them
  * @param nodes the instances
  */
 @Api
@@ -22,6 +29,8 @@ public record Service(
         Map<String, String> metadata,
         List<Endpoint> endpoints,
         List<Node> nodes) {
+    private static final String LACKS = "doudou-lacks";
+
     public Service {
         metadata = Map.copyOf(metadata);
         endpoints = List.copyOf(endpoints);
@@ -40,6 +49,53 @@ public record Service(
 
     /** Returns a copy that also has the nodes of {@code other}, after its own. */
     Service withNodesOf(Service other) {
-        return withNodes(Stream.concat(nodes.stream(), other.nodes.stream()).toList());
+        return withNodesOf(List.of(this, other));
+    }
+
+    /**
+     * Returns a copy with the nodes and endpoints of all these registrations, for a registry that
+     * groups nodes by version. A node that was registered with only some of the endpoints gets the
+     * names of the others as the metadata {@code doudou-lacks}.
+     */
+    @Experimental
+    public Service withNodesOf(List<Service> registrations) {
+        var all = new ArrayList<>(endpoints);
+        var names = new TreeSet<>(endpointNames());
+        for (var each : registrations) {
+            each.endpoints.stream()
+                    .filter(endpoint -> names.add(endpoint.name()))
+                    .forEach(all::add);
+        }
+        var marked = registrations.stream().flatMap(each -> each.nodesComparedWith(names));
+        return new Service(name, version, metadata, all, marked.toList());
+    }
+
+    /** A registration without endpoints says nothing about them. */
+    private Stream<Node> nodesComparedWith(Set<String> names) {
+        var own = endpointNames();
+        if (own.isEmpty() || own.size() == names.size()) {
+            return nodes.stream();
+        }
+        var lacking =
+                names.stream().filter(each -> !own.contains(each)).collect(Collectors.joining(","));
+        return nodes.stream()
+                .map(
+                        node -> {
+                            var marked = new HashMap<>(node.metadata());
+                            marked.merge(LACKS, lacking, (before, more) -> before + "," + more);
+                            return new Node(node.id(), node.address(), marked);
+                        });
+    }
+
+    private Set<String> endpointNames() {
+        return endpoints.stream().map(Endpoint::name).collect(Collectors.toSet());
+    }
+
+    /** Whether one of its nodes offers an endpoint, such as {@code Greeter.Hello}. */
+    @Experimental
+    public boolean offers(Node node, String endpoint) {
+        return endpoints.stream().anyMatch(each -> each.name().equals(endpoint))
+                && !List.of(node.metadata().getOrDefault(LACKS, "").split(",", -1))
+                        .contains(endpoint);
     }
 }

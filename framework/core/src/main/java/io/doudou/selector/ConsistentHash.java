@@ -24,6 +24,9 @@ final class ConsistentHash implements Selector {
     private final Selector fallback;
     private volatile @Nullable Ring last;
 
+    /** During a rolling update, new methods have fewer nodes than the others. */
+    private volatile @Nullable Ring previous;
+
     /**
      * @param name the metadata entry that holds the key
      * @param fallback the selector for calls without that entry
@@ -44,11 +47,14 @@ final class ConsistentHash implements Selector {
 
     private Ring ring(List<Node> nodes) {
         var known = last;
-        if (known == null || (known.nodes != nodes && !known.nodes.equals(nodes))) {
-            known = new Ring(nodes);
-            last = known;
+        if (known != null && known.nodes.equals(nodes)) {
+            return known;
         }
-        return known;
+        var other = previous;
+        var ring = other != null && other.nodes.equals(nodes) ? other : new Ring(nodes);
+        previous = known;
+        last = ring;
+        return ring;
     }
 
     /** The positions of the nodes, in their order on the ring. */

@@ -39,9 +39,8 @@ public interface NodeFilter {
         return (version, node) -> value.equals(node.metadata().get(key));
     }
 
-    /** Accepts nodes whose version offers an endpoint, such as {@code Greeter.Hello}. */
+    /** Accepts nodes that offer an endpoint, such as {@code Greeter.Hello}. */
     static NodeFilter endpoint(String name) {
-        return (version, node) ->
-                version.endpoints().stream().anyMatch(endpoint -> endpoint.name().equals(name));
+        return (version, node) -> version.offers(node, name);
     }
 }

@@ -9,6 +9,7 @@ import io.doudou.http.form.DeepObjects;
 import io.doudou.http.text.ContentCharset;
 import io.doudou.http.text.CookieSyntax;
 import io.doudou.http.text.HeaderSyntax;
+import io.doudou.http.text.MeantRoute;
 import io.doudou.http.text.Percent;
 import io.doudou.service.Upload;
 import io.doudou.stream.Source;
@@ -45,7 +46,9 @@ public final class Call {
 
     private final String name;
     private final String method;
+    private final String template;
     private String path;
+    private boolean isDeclared;
     private boolean idempotent;
     private boolean multipart;
     private @Nullable CallArgument<?> body;
@@ -67,6 +70,7 @@ public final class Call {
     private Call(String name, String method, String path) {
         this.name = name;
         this.method = method;
+        this.template = path;
         this.path = path;
         this.idempotent = !method.equals("POST") && !method.equals("PATCH");
     }
@@ -85,6 +89,15 @@ public final class Call {
     /** Marks the call as idempotent, as {@code GET}, {@code PUT} and {@code DELETE} always are. */
     public Call idempotent() {
         idempotent = true;
+        return this;
+    }
+
+    /**
+     * Says that the path is written as the service declares it, so that a node runs no other route
+     * that matches. A call with a {@link #procedure} says so already.
+     */
+    public Call declared() {
+        isDeclared = true;
         return this;
     }
 
@@ -379,6 +392,9 @@ public final class Call {
     public Outgoing outgoing() {
         if (!cookies.isEmpty()) {
             headers.add("Cookie", cookies.toString());
+        }
+        if (isDeclared || procedure != null) {
+            headers.set(MeantRoute.HEADER, MeantRoute.of(method, template));
         }
         return new Outgoing(
                 name,

@@ -117,18 +117,20 @@ public final class ClientOptions {
             Option.choice("GDD_CLIENT_SELECTOR", Strategy.ROUND_ROBIN).orKey("MICRO_SELECTOR");
 
     /**
-     * Consecutive failures of a node that open its circuit breaker, so that other nodes get its
-     * calls for {@link #BREAKER_PAUSE}. Less reacts sooner, but also to sporadic failures; 0:
-     * never. A node that cannot be reached is tried last after its first failure. When all nodes
-     * have failed, all are tried.
+     * Consecutive failures of a node, or of one method there, that open its circuit breaker, so
+     * that other nodes get its calls for {@link #BREAKER_PAUSE}. Less reacts sooner, but also to
+     * sporadic failures; 0: never. A node that cannot be reached is tried last after its first
+     * failure. When all nodes have failed, all are tried.
      */
     public static final Option<Integer> BREAKER_FAILURES =
             Option.integer("GDD_CLIENT_BREAKER_FAILURES", 5).within(0, 1000);
 
     /**
      * How long an open circuit breaker keeps calls away from a node, before one call tries it
-     * again. More spares a failing node, but a recovered one gets calls later. Until its breaker
-     * opens, an unreachable node is tried last for this time, doubled with each further failure.
+     * again. More spares a failing node, but a recovered one gets calls later. For a method that
+     * fails or is slow on only some nodes, it doubles with each trial, up to 32 times this value.
+     * Until its breaker opens, an unreachable node is tried last for this time, doubled with each
+     * further failure.
      */
     public static final Option<Duration> BREAKER_PAUSE =
             time("GDD_CLIENT_BREAKER_PAUSE", Duration.ofSeconds(1));

@@ -1,12 +1,10 @@
 package io.doudou.nats;
 
 import io.doudou.registry.MicroForm;
-import io.doudou.registry.Node;
 import io.doudou.registry.Service;
 import io.doudou.registry.SnapshotWatch;
 
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -161,12 +159,6 @@ final class ServiceNodes {
     }
 
     private static void add(Service one, Map<String, Service> versions) {
-        var all = new ArrayList<Node>();
-        var before = versions.get(one.version());
-        if (before != null) {
-            all.addAll(before.nodes());
-        }
-        all.addAll(one.nodes());
-        versions.put(one.version(), one.withNodes(all));
+        versions.merge(one.version(), one, (before, _) -> one.withNodesOf(List.of(before, one)));
     }
 }

@@ -32,6 +32,7 @@ public final class ThingServiceClient implements ThingService {
     public ThingService.ThingChange change(long id, ThingService.ThingChange change) {
         var call =
                 Call.of("Change", "PATCH", "/things/{id}")
+                        .declared()
                         .path("id", Scalar.LONG, id)
                         .body("change", ThingServiceJson.THING_CHANGE, change);
         return client.json(call, ThingServiceJson.THING_CHANGE);

@@ -39,6 +39,7 @@ public final class StoreServiceClient implements StoreService {
     public StoreService.Item rename(long id, String newName, StoreService.Level level) {
         var call =
                 Call.of("Rename", "POST", "/items/{id}")
+                        .declared()
                         .path("id", Scalar.LONG, id)
                         .query("new-name", Scalar.STRING, newName)
                         .query("level", StoreServiceJson.LEVEL_SCALAR, level);
@@ -68,6 +69,7 @@ public final class StoreServiceClient implements StoreService {
     public Map<String, Object> labels(Map<String, Object> labels) {
         var call =
                 Call.of("Labels", "POST", "/labels")
+                        .declared()
                         .body("labels", StoreServiceJson.MAP_OF_NULLABLE_ANYTHING, labels);
         return client.json(call, StoreServiceJson.MAP_OF_NULLABLE_ANYTHING);
     }
@@ -76,6 +78,7 @@ public final class StoreServiceClient implements StoreService {
     public List<StoreService.Item> items(StoreService.Level level) {
         var call =
                 Call.of("Items", "GET", "/items")
+                        .declared()
                         .query("level", StoreServiceJson.LEVEL_SCALAR, level);
         return client.json(call, StoreServiceJson.LIST_OF_ITEM);
     }

@@ -44,7 +44,10 @@ public final class GalleryServiceClient implements GalleryService {
 
     @Override
     public Reply<byte[]> picture(long id) {
-        var call = Call.of("Picture", "GET", "/v2/pictures/{id}").path("id", Scalar.LONG, id);
+        var call =
+                Call.of("Picture", "GET", "/v2/pictures/{id}")
+                        .declared()
+                        .path("id", Scalar.LONG, id);
         return client.bytesReply(call);
     }
 
@@ -52,6 +55,7 @@ public final class GalleryServiceClient implements GalleryService {
     public void putPicture(long id, byte[] picture) {
         var call =
                 Call.of("Picture", "PUT", "/v2/pictures/{id}")
+                        .declared()
                         .path("id", Scalar.LONG, id)
                         .content("image/png", picture);
         client.none(call);
@@ -59,7 +63,7 @@ public final class GalleryServiceClient implements GalleryService {
 
     @Override
     public InputStream film(long id) {
-        var call = Call.of("Film", "GET", "/v2/films/{id}").path("id", Scalar.LONG, id);
+        var call = Call.of("Film", "GET", "/v2/films/{id}").declared().path("id", Scalar.LONG, id);
         return client.stream(call);
     }
 
@@ -67,6 +71,7 @@ public final class GalleryServiceClient implements GalleryService {
     public long putFilm(long id, InputStream film) {
         var call =
                 Call.of("Film", "PUT", "/v2/films/{id}")
+                        .declared()
                         .path("id", Scalar.LONG, id)
                         .content("video/mp4", film);
         return client.json(call, GalleryServiceJson.LONG);
@@ -74,7 +79,7 @@ public final class GalleryServiceClient implements GalleryService {
 
     @Override
     public String notes(long id) {
-        var call = Call.of("Notes", "GET", "/v2/notes/{id}").path("id", Scalar.LONG, id);
+        var call = Call.of("Notes", "GET", "/v2/notes/{id}").declared().path("id", Scalar.LONG, id);
         return client.text(call);
     }
 
@@ -82,6 +87,7 @@ public final class GalleryServiceClient implements GalleryService {
     public void putNotes(long id, String notes) {
         var call =
                 Call.of("Notes", "PUT", "/v2/notes/{id}")
+                        .declared()
                         .path("id", Scalar.LONG, id)
                         .content("text/markdown", notes);
         client.none(call);

@@ -210,6 +210,7 @@ public final class PlaceServiceClient implements PlaceService {
             OptionalInt after) {
         var call =
                 Call.of("Files", "POST", "/files")
+                        .declared()
                         .form("before", Scalar.STRING, before)
                         .file("one", one)
                         .file("maybe", maybe)

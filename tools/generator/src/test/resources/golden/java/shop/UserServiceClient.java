@@ -65,7 +65,7 @@ public final class UserServiceClient implements UserService {
 
     @Override
     public Download getAvatar(long id) {
-        var call = Call.of("Avatar", "GET", "/avatar").query("id", Scalar.LONG, id);
+        var call = Call.of("Avatar", "GET", "/avatar").declared().query("id", Scalar.LONG, id);
         return client.download(call);
     }
 
@@ -73,6 +73,7 @@ public final class UserServiceClient implements UserService {
     public FileInfo uploadAvatar(Upload file, String remark) {
         var call =
                 Call.of("UploadAvatar", "POST", "/upload/avatar")
+                        .declared()
                         .file("file", file)
                         .form("remark", Scalar.STRING, remark);
         return client.json(call, UserServiceJson.FILE_INFO);

@@ -58,6 +58,7 @@ public final class StreamServiceClient implements StreamService {
     public void postOf(String shop, Source<StreamService.Price> prices) {
         var call =
                 Call.of("Of", "POST", "/of")
+                        .declared()
                         .query("shop", Scalar.STRING, shop)
                         .items("prices", StreamServiceJson.PRICE, prices);
         client.none(call);

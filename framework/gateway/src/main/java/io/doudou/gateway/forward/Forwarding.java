@@ -14,7 +14,6 @@ import io.doudou.http.Outgoing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.client.RelayClients;
-import io.doudou.http.client.RelayedCall;
 import io.doudou.http.dispatch.Endpoint;
 import io.doudou.http.memory.MemoryBudget;
 import io.doudou.http.protocol.PieceStream;
@@ -146,7 +145,7 @@ final class Forwarding implements Handler {
                         Outgoing.Nothing.HERE,
                         destination.idempotent(),
                         Optional.empty());
-        var call = new RelayedCall(sent, destination.nodes(), this::presentNodes);
+        var call = new RelayClients.Relayed(sent, destination.nodes(), this::presentNodes);
         var limit = limit(request.body() instanceof Body.Stream);
         try {
             var response =

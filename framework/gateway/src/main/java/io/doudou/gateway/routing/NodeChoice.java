@@ -35,7 +35,7 @@ record NodeChoice(List<Node> usual, List<NodeChoice.Branch> branches) {
     }
 
     private static List<Node> ifHealthy(List<Member> members) {
-        return members.stream().allMatch(Member::isSuspect)
+        return members.stream().allMatch(member -> member.isSuspect() || !member.node().isServing())
                 ? List.of()
                 : members.stream().map(Member::node).toList();
     }

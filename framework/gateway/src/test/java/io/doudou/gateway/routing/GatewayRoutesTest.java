@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -284,6 +286,28 @@ class GatewayRoutesTest {
 
         cluster.registry.deregister(stable);
         await(gateway, "GET /books", "b");
+    }
+
+    @Test
+    void aVersionWhoseNodesAreOutOfServiceLosesItsShare() {
+        cluster.node("books", "1", "a", "GET /books");
+        var canary = cluster.node("books", "2", "b", "GET /books");
+        var gateway =
+                cluster.gateway(
+                        Map.of(
+                                "GDD_GATEWAY_SERVICES",
+                                "books",
+                                "GDD_GATEWAY_VERSIONS",
+                                "books=2 50%"));
+        cluster.dice.set(0);
+        await(gateway, "GET /books", "b");
+
+        var node = canary.nodes().getFirst();
+        var drained = new HashMap<>(node.metadata());
+        drained.put("doudou-serving", "false");
+        cluster.registry.register(
+                canary.withNodes(List.of(new Node(node.id(), node.address(), drained))));
+        await(gateway, "GET /books", "a");
     }
 
     @ParameterizedTest

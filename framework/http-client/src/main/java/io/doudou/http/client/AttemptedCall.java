@@ -17,6 +17,7 @@ import io.doudou.http.socket.NodeTransport;
 import io.doudou.http.socket.SocketLink;
 import io.doudou.http.socket.TimeLimit;
 import io.doudou.http.text.HeaderSyntax;
+import io.doudou.http.text.MeantRoute;
 import io.doudou.protocol.CallMetadata;
 import io.doudou.protocol.HttpResponse;
 import io.doudou.protocol.Link;
@@ -70,6 +71,8 @@ record AttemptedCall(
     @Override
     public HeaderList headers() {
         var headers = request.headers().copy();
+        // A protocol names the method itself, and would take this header for metadata.
+        headers.remove(MeantRoute.HEADER);
         HeaderSyntax.check(headers);
         return headers;
     }

@@ -182,17 +182,8 @@ public final class Clients implements AutoCloseable {
                 (service, isHttp2) -> {
                     Function<Node, Optional<Peer>> connect =
                             node -> Optional.of(relayPeer(service, node, isHttp2, unlimited));
-                    var client =
-                            balanced(
-                                    service,
-                                    new Peers(
-                                            service,
-                                            nodes,
-                                            Selection.ANY,
-                                            connect,
-                                            workers,
-                                            ticker),
-                                    selector());
+                    var peers = new Peers(service, nodes, Selection.ANY, connect, workers, ticker);
+                    var client = balanced(peers, Selection.ANY);
                     selectionClients.add(client);
                     return client;
                 });
@@ -234,16 +225,19 @@ public final class Clients implements AutoCloseable {
                         .map(addresses -> Registry.fixed(Map.of(service, addresses)))
                         .orElse(registry);
         return balanced(
-                service,
                 new Peers(service, peers, selection, node -> peer(service, node), workers, ticker),
-                selection.selector().orElseGet(this::selector));
+                selection);
     }
 
-    private BalancedClient balanced(String service, Peers peers, Selector selector) {
+    private BalancedClient balanced(Peers peers, Selection selection) {
+        var balancing =
+                selection
+                        .selector()
+                        .map(own -> Balancing.custom(own, breaker))
+                        .orElseGet(() -> Balancing.standard(this::selector, breaker));
         return new BalancedClient(
-                service,
                 peers,
-                selector,
+                balancing,
                 filters,
                 retries,
                 settings.get(ClientOptions.ATTEMPT_TIMEOUT),

@@ -16,16 +16,13 @@ record Peer(Node node, Client client, NodeTransport transport, Breaker breaker) 
         return new Peer(changed, client, transport, breaker);
     }
 
-    /** Whether the node is a preferred choice. */
+    /** Whether the node is reachable, and a call would not wait for a connection. */
     boolean isHealthy() {
-        return breaker.admits() && !isLastResort();
+        return isReachable() && !transport.isFull();
     }
 
-    /**
-     * Whether it gets calls only when there is no other node: it could not be reached, it seems to
-     * be gone, or calls in progress hold all connections to it.
-     */
-    private boolean isLastResort() {
-        return breaker.isEjected() || transport.isFull() || transport.isInDoubt();
+    /** Whether the node has neither failed as a whole nor seems to be gone. */
+    boolean isReachable() {
+        return breaker.admits() && !breaker.isEjected() && !transport.isInDoubt();
     }
 }

@@ -82,6 +82,10 @@ final class Peers implements AutoCloseable {
         this.ticker = ticker;
     }
 
+    String service() {
+        return service;
+    }
+
     /** The present nodes. The first call asks the registry, and may block. */
     View current() {
         var known = view;
@@ -99,7 +103,9 @@ final class Peers implements AutoCloseable {
         if (known != null) {
             return known;
         }
-        requireOpen();
+        if (closed) {
+            throw closedFailure();
+        }
         // A registry that collects responses may return after the first. With a custom selection,
         // wait for a node that its filter admits; the watch delivers the rest.
         var all =
@@ -154,12 +160,12 @@ final class Peers implements AutoCloseable {
         } else {
             expiryWorker = closeWorker(expiryWorker);
         }
-        return replace(before, peers, known(versions));
+        return replace(before, peers, versions);
     }
 
-    private View replace(View before, Map<String, Peer> peers, int known) {
+    private View replace(View before, Map<String, Peer> peers, List<Service> versions) {
         var nodes = peers.values().stream().map(Peer::node).toList();
-        var now = new View(nodes, Map.copyOf(peers), known);
+        var now = new View(nodes, Map.copyOf(peers), versions);
         view = now;
         peers.values().forEach(peer -> peer.transport().registered(status(peer.node())));
         var kept = peers.values().stream().map(Peer::transport).collect(Collectors.toSet());
@@ -205,7 +211,7 @@ final class Peers implements AutoCloseable {
             var lost = view;
             if (expiryWorker != null && expiryWorker.isCurrent() && lost != null) {
                 expiryWorker = closeWorker(expiryWorker);
-                replace(lost, Map.of(), lost.known());
+                replace(lost, Map.of(), lost.versions());
             }
         }
     }
@@ -215,10 +221,6 @@ final class Peers implements AutoCloseable {
             worker.close();
         }
         return null;
-    }
-
-    private static int known(List<Service> versions) {
-        return versions.stream().mapToInt(version -> version.nodes().size()).sum();
     }
 
     private long countAdmitted(List<Service> versions) {
@@ -269,21 +271,15 @@ final class Peers implements AutoCloseable {
                 && CallProtocols.protocol(one).equals(CallProtocols.protocol(other));
     }
 
-    /**
-     * Refuses calls of an application that stops.
-     *
-     * @throws Unreachable when this client was closed
-     */
-    void requireOpen() {
-        if (closed) {
-            var failure =
-                    new Unreachable(
-                            "the client of "
-                                    + service
-                                    + " was closed because its application is stopping");
-            failure.initOrigin(service, "");
-            throw failure;
-        }
+    /** The failure of a call after this client was closed. */
+    Unreachable closedFailure() {
+        var failure =
+                new Unreachable(
+                        "the client of "
+                                + service
+                                + " was closed because its application is stopping");
+        failure.initOrigin(service, "");
+        return failure;
     }
 
     /** Whether this client was closed, as it is when its application stops. */
@@ -318,21 +314,14 @@ final class Peers implements AutoCloseable {
      *
      * @param nodes in the order of the registry
      * @param peers the same by node id
-     * @param known how many nodes the registry has, including those that may not be chosen
+     * @param versions as the registry has them, including nodes that may not be chosen
      */
-    record View(List<Node> nodes, Map<String, Peer> peers, int known) {
-        static final View EMPTY = new View(List.of(), Map.of(), 0);
+    record View(List<Node> nodes, Map<String, Peer> peers, List<Service> versions) {
+        static final View EMPTY = new View(List.of(), Map.of(), List.of());
 
-        /** Whether the circuit breaker of a node admits a call. */
-        boolean admits(Node node) {
-            var peer = peers.get(node.id());
-            return peer != null && peer.breaker().admits();
-        }
-
-        /** Whether a node is a preferred choice. */
-        boolean isHealthy(Node node) {
-            var peer = peers.get(node.id());
-            return peer != null && peer.isHealthy();
+        /** How many nodes the registry has. */
+        int known() {
+            return versions.stream().mapToInt(version -> version.nodes().size()).sum();
         }
     }
 }

@@ -2,10 +2,14 @@ package io.doudou.http.client;
 
 import io.doudou.http.Outgoing;
 import io.doudou.http.socket.NodeResponse;
+import io.doudou.http.socket.Relay;
 import io.doudou.http.socket.TimeLimit;
+import io.doudou.registry.Node;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 /**
  * The clients of a gateway. They balance and retry as other clients do, but return every response
@@ -13,6 +17,13 @@ import java.util.concurrent.ConcurrentHashMap;
  * Thread-safe.
  */
 public final class RelayClients {
+
+    /**
+     * A request with the nodes that may get it.
+     *
+     * @param present the nodes at the time of a retry
+     */
+    public record Relayed(Relay relay, List<Node> nodes, Supplier<List<Node>> present) {}
 
     /** Opens the client of a service. */
     interface Opener {
@@ -36,12 +47,12 @@ public final class RelayClients {
      * @throws io.doudou.fault.ServiceException when there is none
      */
     public NodeResponse send(
-            String service, boolean isHttp2, Outgoing request, RelayedCall call, TimeLimit limit) {
+            String service, boolean isHttp2, Outgoing request, Relayed call, TimeLimit limit) {
         var clients = isHttp2 ? http2 : http1;
         var client = clients.get(service);
         if (client == null) {
             client = clients.computeIfAbsent(service, name -> opener.open(name, isHttp2));
         }
-        return client.relay(request, call, limit);
+        return client.send(request, limit, new RelayedCall(call));
     }
 }

@@ -10,7 +10,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * The circuit breaker of one node: says whether a call may be sent to it. Thread-safe.
+ * The circuit breaker of one node, or of one method on it: says whether a call may be sent to it.
+ * Thread-safe.
  *
  * <p>Closed, it admits every call. Consecutive failures open it, and no call is admitted for a
  * pause. Then it is half open: one trial call is admitted, and its outcome closes the breaker or
@@ -49,6 +50,11 @@ public final class Breaker {
         return state.get() instanceof Closed closed
                 && closed.unreachable
                 && ticker.nanos() - closed.untilNanos < 0;
+    }
+
+    /** Whether the last call with an outcome has failed. */
+    public boolean hasFailures() {
+        return state.get() != Closed.CLEAN;
     }
 
     /** Whether a call of this thread may go to the node now. Changes nothing. */
@@ -136,16 +142,19 @@ public final class Breaker {
      */
     public record Rules(int failuresMax, Duration pause) {
 
-        /** Avoiding an unreachable node costs callers nothing, so its pauses may grow. */
-        private static final int GROWTH_MAX = 32;
+        /** The longest ejection, as a multiple of the pause. */
+        private static final int PAUSES_MAX = 32;
+
+        Backoff backoff() {
+            return new Backoff(pause, pause.multipliedBy(PAUSES_MAX));
+        }
 
         private long pauseEnd(long nowNanos) {
             return nowNanos + pause.toNanos();
         }
 
         private long ejectedUntil(long nowNanos, int failures) {
-            var backoff = new Backoff(pause, pause.multipliedBy(GROWTH_MAX));
-            return nowNanos + backoff.after(failures).toNanos();
+            return nowNanos + backoff().after(failures).toNanos();
         }
     }
 

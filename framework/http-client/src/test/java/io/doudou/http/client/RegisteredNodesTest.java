@@ -24,7 +24,7 @@ import java.util.concurrent.Executors;
 /** Tests with the nodes of one service in a registry, and a client that finds them there. */
 abstract class RegisteredNodesTest {
 
-    private final Registry registry = Registry.inMemory();
+    final Registry registry = Registry.inMemory();
     private final Map<String, RawNode> nodes = new HashMap<>();
     final Engine engine = Engine.start();
     final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();

@@ -190,7 +190,7 @@ public class Dispatcher {
      * @throws Fault 400 when the path cannot be decoded
      */
     public RouteTable.Found find(String method, Target target, HeaderList headers) {
-        var found = find(method, target);
+        var found = MeantRoutes.find(this, method, target, headers);
         return ForwardedMark.admits(headers, found.endpoint().route(), hasPublicRoutes)
                         || redirectsToAdmitted(method, target, headers)
                 ? found
@@ -242,6 +242,11 @@ public class Dispatcher {
     /** An endpoint that refuses the request, within the filters of all requests. */
     public RouteTable.Found refusing(String method, Target target, Fault fault) {
         return endpointWith(method, target, refusal(fault));
+    }
+
+    /** Whether no route has matched. */
+    boolean isRefusal(RouteTable.Found found) {
+        return found.endpoint().watched().equals(refusals);
     }
 
     private static Handler refusal(Fault fault) {

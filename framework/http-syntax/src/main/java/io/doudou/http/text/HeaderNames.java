@@ -40,6 +40,7 @@ public final class HeaderNames {
         "Accept-Language",
         "Authorization",
         "Cache-Control",
+        MeantRoute.HEADER,
         "Doudou-Trace",
         "If-Modified-Since",
         "If-None-Match",

@@ -147,6 +147,9 @@ final class ClientWriter {
                 .ifPresent(each -> call.add(".version($S, $S)", each.header(), each.value()));
         ProcedureCode.name(service, method)
                 .ifPresent(each -> call.add(".procedure($L, $L)", each, shapes(method)));
+        if (ProcedureCode.name(service, method).isEmpty() && !service.settings().remote()) {
+            call.add(".declared()");
+        }
         call.add(remote.expected(method));
         for (var parameter : method.parameters()) {
             var value = CodeBlock.of("$L", parameter.name());

@@ -1,0 +1,115 @@
+package io.doudou.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.doudou.codec.Scalar;
+import io.doudou.fault.Fault;
+import io.doudou.http.Call;
+import io.doudou.http.Handler;
+import io.doudou.http.MediaType;
+import io.doudou.http.Response;
+import io.doudou.http.Route;
+import io.doudou.http.Routes;
+import io.doudou.http.ServiceClient;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.ByteArrayInputStream;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+
+/**
+ * Old and new nodes at fixed addresses, which announce nothing, run only the method that is meant.
+ */
+class MeantRouteTest {
+
+    /** More than a call has retries. */
+    private static final int OLD_NODES = 4;
+
+    private final List<String> ran = new CopyOnWriteArrayList<>();
+    private final List<Application> applications = new ArrayList<>();
+
+    @AfterEach
+    void close() {
+        applications.reversed().forEach(Application::close);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/users/count", "/orders"})
+    void aNewMethodFindsTheNewNode(String path) {
+        var client = oldNodesAndOneWith(path);
+        for (int i = 0; i < 10; i++) {
+            client.none(Call.of("New", "POST", path).declared());
+        }
+        assertThat(ran).hasSize(10).containsOnly(path);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"/users/count", "/orders"})
+    void aBodyThatCanBeReadOnlyOnceIsNotSpentOnAnOldNode(String path) {
+        var client = oldNodesAndOneWith(path);
+        for (int i = 0; i < 10; i++) {
+            client.none(
+                    Call.of("New", "POST", path)
+                            .declared()
+                            .content("text/plain", new ByteArrayInputStream(new byte[8])));
+        }
+        assertThat(ran).hasSize(10).containsOnly(path);
+    }
+
+    @Test
+    void aMethodThatNoNodeHasIsRefused() {
+        var client = client(node("/users/{name}") + "," + node("/users/{name}"));
+        assertThatThrownBy(() -> client.none(Call.of("Count", "POST", "/users/count").declared()))
+                .isInstanceOf(Fault.class)
+                .hasMessageContaining("no route POST /users/count");
+        assertThat(ran).isEmpty();
+    }
+
+    @Test
+    void namesOfVariablesAndTheBaseUrlDoNotMatter() {
+        client(node("/{tenant}/users/{name}") + "/acme")
+                .none(
+                        Call.of("Renamed", "POST", "/users/{名字}")
+                                .declared()
+                                .path("名字", Scalar.STRING, "count"));
+        assertThat(ran).containsExactly("/{tenant}/users/{name}");
+    }
+
+    @Test
+    void aHandWrittenCallMayHaveValuesInItsPath() {
+        client(node("/users/{name}")).none(Call.of("User", "POST", "/users/ann"));
+        assertThat(ran).containsExactly("/users/{name}");
+    }
+
+    private ServiceClient oldNodesAndOneWith(String path) {
+        var old = Stream.generate(() -> node("/users/{name}")).limit(OLD_NODES).toList();
+        return client(String.join(",", old) + "," + node("/users/{name}", path));
+    }
+
+    private ServiceClient client(String addresses) {
+        applications.add(Local.application(Map.of("USERSVC", addresses)));
+        return applications.getLast().client("usersvc");
+    }
+
+    private String node(String... paths) {
+        var routes = Routes.of("usersvc", MeantRouteTest.class);
+        for (var path : paths) {
+            Handler handler =
+                    _ -> {
+                        ran.add(path);
+                        return Response.noContent();
+                    };
+            routes = routes.route(Route.of(path, "POST", path, handler).consuming(MediaType.WHOLE));
+        }
+        applications.add(Local.application(Map.of()).serve(routes));
+        return applications.getLast().start().address().toString();
+    }
+}

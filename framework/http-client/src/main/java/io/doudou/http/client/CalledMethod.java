@@ -1,0 +1,122 @@
+package io.doudou.http.client;
+
+import io.doudou.http.retry.Breaker;
+import io.doudou.http.retry.MethodHealth;
+import io.doudou.registry.Node;
+import io.doudou.selector.Selector;
+import io.doudou.time.Ticker;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * Keeps the candidates of one method, and renews them when the registry has a change. Thread-safe,
+ * and without a lock, because event loops ask too.
+ */
+final class CalledMethod {
+
+    private static final Logger LOG = System.getLogger(BalancedClient.class.getName());
+
+    private final String procedure;
+    private final Peers peers;
+    private final Balancing balancing;
+    private final Selector ofSubset;
+    private final Ticker ticker;
+    private final AtomicLong attempts = new AtomicLong();
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final AtomicReference<Candidates> last;
+
+    /**
+     * @param procedure the name under which nodes announce the method; empty if it has none
+     */
+    CalledMethod(String procedure, Peers peers, Balancing balancing, Ticker ticker) {
+        this.procedure = procedure;
+        this.peers = peers;
+        this.balancing = balancing;
+        this.ofSubset = balancing.ofSubset().get();
+        this.ticker = ticker;
+        this.last =
+                new AtomicReference<>(
+                        new Candidates(
+                                Peers.View.EMPTY, List.of(), Map.of(), balancing.selector()));
+    }
+
+    Peers peers() {
+        return peers;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Each change makes a new view.
+    Candidates candidates() {
+        var known = last.get();
+        return known.view() == peers.current() ? known : last.updateAndGet(this::renewed);
+    }
+
+    private Candidates renewed(Candidates before) {
+        var view = peers.current();
+        var nodes = procedure.isEmpty() ? view.nodes() : withMethod(view);
+        var isAll = nodes.size() == view.nodes().size();
+        var selector = isAll ? balancing.selector() : ofSubset;
+        var byId = new HashMap<String, Candidate>();
+        view.peers().forEach((id, peer) -> byId.put(id, candidate(peer, before, selector)));
+        return new Candidates(view, isAll ? view.nodes() : nodes, byId, selector);
+    }
+
+    /**
+     * Leaves out the nodes that announce only other methods. If all do, all stay: the method may
+     * have another name there, and the same route.
+     */
+    private List<Node> withMethod(Peers.View view) {
+
+        var lacking = new HashSet<String>();
+        var isAnnounced = false;
+        for (var version : view.versions()) {
+            for (var node : version.nodes()) {
+                if (version.offers(node, procedure)) {
+                    isAnnounced |= view.peers().containsKey(node.id());
+                } else if (!version.endpoints().isEmpty()) {
+                    lacking.add(node.id());
+                }
+            }
+        }
+        if (!isAnnounced) {
+            warnIfInterfaceIsAnnounced(view);
+            return view.nodes();
+        }
+        return view.nodes().stream().filter(node -> !lacking.contains(node.id())).toList();
+    }
+
+    private void warnIfInterfaceIsAnnounced(Peers.View view) {
+        var prefix = procedure.substring(0, procedure.lastIndexOf('.') + 1);
+        var endpoints = view.versions().stream().flatMap(version -> version.endpoints().stream());
+        if (!view.nodes().isEmpty()
+                && endpoints.anyMatch(each -> each.name().startsWith(prefix))
+                && !hasWarned.getAndSet(true)) {
+            LOG.log(
+                    Level.WARNING,
+                    "no node of {0} announces {1}; unless the method was renamed, deploy a version"
+                            + " that has it",
+                    peers.service(),
+                    procedure);
+        }
+    }
+
+    /** A node keeps its history as long as it keeps its connections. */
+    private Candidate candidate(Peer peer, Candidates before, Selector selector) {
+        var known = before.get(peer.node());
+        var rules = balancing.breaker();
+        return known != null && known.peer().transport() == peer.transport()
+                ? new Candidate(peer, known.breaker(), known.health(), selector)
+                : new Candidate(
+                        peer,
+                        new Breaker(rules, ticker),
+                        new MethodHealth(rules, attempts, ticker),
+                        selector);
+    }
+}

@@ -1,0 +1,55 @@
+package io.doudou.http.client;
+
+import io.doudou.registry.Node;
+import io.doudou.selector.Selector;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The nodes that may get the calls of one method. Immutable.
+ *
+ * @param view from which they were taken
+ */
+record Candidates(
+        Peers.View view, List<Node> nodes, Map<String, Candidate> byId, Selector selector) {
+
+    @Nullable Candidate get(Node node) {
+        return byId.get(node.id());
+    }
+
+    Candidates within(List<Node> others) {
+        return new Candidates(view, others, byId, selector);
+    }
+
+    /** The nodes that are in service; all nodes if none of those can take the call. */
+    Stream<Candidate> eligible() {
+        var hasServing =
+                all().anyMatch(
+                                each ->
+                                        each.isServing()
+                                                && each.peer().isReachable()
+                                                && !each.lacksMethod());
+        return hasServing ? all().filter(Candidate::isServing) : all();
+    }
+
+    private Stream<Candidate> all() {
+        return nodes.stream().map(this::get).filter(Objects::nonNull);
+    }
+
+    /** Returns a set of node ids with one more. */
+    static Set<String> plus(Set<String> ids, Node node) {
+        if (ids.isEmpty()) {
+            return Set.of(node.id());
+        }
+        var more = new HashSet<>(ids);
+        more.add(node.id());
+        return more;
+    }
+}

@@ -1,0 +1,48 @@
+package io.doudou.http.dispatch;
+
+import io.doudou.call.HeaderList;
+import io.doudou.fault.Fault;
+import io.doudou.http.Handler;
+import io.doudou.http.text.MeantRoute;
+
+import java.util.Map;
+
+/**
+ * Refuses a typed client's call of a method that this node does not have. The response says that
+ * nothing was run, so the client may go to another node whatever the verb is.
+ */
+final class MeantRoutes {
+
+    private MeantRoutes() {}
+
+    /** The endpoint for a request, given its {@link MeantRoute#HEADER} if it has one. */
+    static RouteTable.Found find(
+            Dispatcher dispatcher, String method, Target target, HeaderList headers) {
+        var found = dispatcher.find(method, target);
+        var isCertain = found.variables().isEmpty() && !dispatcher.isRefusal(found);
+        var meant = isCertain ? null : headers.get(MeantRoute.HEADER);
+        if (meant == null) {
+            return found;
+        }
+        // With OPTIONS, a client asks before it sends a body that it cannot send again.
+        var matched =
+                method.equals("OPTIONS") ? dispatcher.find(MeantRoute.verb(meant), target) : found;
+        if (dispatcher.isRefusal(matched)) {
+            return dispatcher.isRefusal(found) ? marked(found) : found;
+        }
+        if (MeantRoute.fits(meant, matched.endpoint().route().path())) {
+            return found;
+        }
+        var fault = new Fault(404, "route.unknown", "This node has no route " + meant + ".");
+        return marked(dispatcher.refusing(method, target, fault));
+    }
+
+    private static RouteTable.Found marked(RouteTable.Found refusal) {
+        var plain = refusal.endpoint();
+        Handler chain =
+                request ->
+                        plain.chain().handle(request).with(MeantRoute.HEADER, MeantRoute.MISSING);
+        return new RouteTable.Found(
+                new Endpoint(plain.route(), chain, plain.watched(), plain.intake()), Map.of());
+    }
+}
