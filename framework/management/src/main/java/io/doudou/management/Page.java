@@ -28,6 +28,7 @@ enum Page {
     SERVICE("GetConsoleService", "GET", "/api/service"),
     DOCUMENT("GetConsoleOpenAPI", "GET", "/api/openapi"),
     SETTINGS("GetConsoleSettings", "GET", "/api/settings"),
+    CONTRACTS("GetConsoleContracts", "GET", "/api/contracts"),
     TRACES("GetConsoleTraces", "GET", "/api/traces"),
     TRACE("GetConsoleTrace", "GET", "/api/trace"),
     SERVICE_LOG_LEVEL("PutConsoleLogLevel", "PUT", "/api/log-level"),

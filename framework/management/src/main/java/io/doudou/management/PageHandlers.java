@@ -84,6 +84,7 @@ final class PageHandlers {
             case SERVICE -> request -> console.get().service(request);
             case DOCUMENT -> request -> console.get().document(request);
             case SETTINGS -> request -> console.get().settings(request);
+            case CONTRACTS -> request -> console.get().contracts(request);
             case TRACES -> request -> console.get().traces(request);
             case TRACE -> request -> console.get().trace(request);
             case SERVICE_LOG_LEVEL -> request -> console.get().changeLogLevel(request);

@@ -28,6 +28,7 @@ final class Deploy implements Callable<Integer> {
     private final CommandContext context;
 
     @Mixin private final KubeOptions options = new KubeOptions();
+    @Mixin private final DeployGuard guard = new DeployGuard();
 
     @Option(names = "--dry-run", description = "Show what would change, and change nothing.")
     private boolean dryRun;
@@ -52,6 +53,9 @@ final class Deploy implements Callable<Integer> {
         var service = options.deployed(context, kubectl);
         context.terminal().line(file.getFileName() + " to " + kubectl.target().text());
         var timeout = Duration.ofSeconds(timeoutSeconds);
+        if (!undo) {
+            guard.check(context, kubectl, options.service(context));
+        }
         if (dryRun) {
             service.showDifference(options.project(context), context.environment());
         } else if (undo) {

@@ -138,6 +138,7 @@ public final class Doudou implements Runnable {
                         .addSubcommand(run)
                         .addSubcommand(new Pack(context))
                         .addSubcommand(new Push(context))
+                        .addSubcommand(new CanDeploy(context))
                         .addSubcommand(new Deploy(context))
                         .addSubcommand(new Status(context))
                         .addSubcommand(new Logs(context))

@@ -1,7 +1,5 @@
 package io.doudou.cli;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.doudou.cli.events.ManagementClient;
 import io.doudou.cli.project.Failure;
 import io.doudou.option.Settings;
@@ -9,7 +7,6 @@ import io.doudou.option.Settings;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
-import java.util.Base64;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -28,6 +25,10 @@ final class NodeOptions {
 
     @Option(names = "--json", scope = ScopeType.INHERIT, description = "Print one line of JSON.")
     private boolean json;
+
+    boolean namesNode() {
+        return node.isPresent();
+    }
 
     boolean isJson() {
         return json;
@@ -55,16 +56,9 @@ final class NodeOptions {
     }
 
     private static Optional<String> login(CommandContext context, Settings settings) {
-        var token = context.environment().getOrDefault("DOUDOU_TOKEN", "").strip();
-        if (!token.isEmpty()) {
-            return Optional.of("Bearer " + token);
-        }
-        var pair =
-                Secrets.of("GDD_MANAGE_USER", settings)
-                        + ":"
-                        + Secrets.of("GDD_MANAGE_PASS", settings);
-        return pair.equals(":")
-                ? Optional.empty()
-                : Optional.of("Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));
+        return ManagementClient.login(
+                context.environment().getOrDefault("DOUDOU_TOKEN", ""),
+                settings.text("GDD_MANAGE_USER").orElse(""),
+                settings.text("GDD_MANAGE_PASS").orElse(""));
     }
 }

@@ -105,6 +105,14 @@ public final class Console {
         return page(SettingsView.of(chosen), chosen, request);
     }
 
+    /** The contracts of all nodes, and how each uses them, for {@code doudou svc can-deploy}. */
+    public Response contracts(Request request) throws InterruptedException {
+        access.requireTrusted(request);
+        var program = Json.object().put("main", required(request, "main"));
+        var all = peers.askAll(question(Kind.CONTRACTS, program, request));
+        return page(ContractView.of(all), all, request);
+    }
+
     /** The recent, slow or failed traces that meet the conditions. */
     public Response traces(Request request) throws InterruptedException {
         access.requireTrusted(request);

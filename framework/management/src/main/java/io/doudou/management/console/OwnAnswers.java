@@ -25,6 +25,7 @@ final class OwnAnswers {
     private final Tickets tickets;
     private final Recording recording;
     private final OwnState state;
+    private final ContractView contracts;
     private final Optional<TemporaryLevels> levels;
 
     OwnAnswers(
@@ -38,6 +39,12 @@ final class OwnAnswers {
         this.tickets = tickets;
         this.recording = Recording.of(application);
         this.state = new OwnState(application, settings, recording, pages, ticker);
+        this.contracts =
+                new ContractView(
+                        application,
+                        recording,
+                        new Refreshed<>(pages::queues, ticker),
+                        settings.peerTimeout().dividedBy(2));
         this.levels = application.logLevels().map(each -> new TemporaryLevels(each, ticker));
     }
 
@@ -99,6 +106,7 @@ final class OwnAnswers {
             case SERVICE -> service(question);
             case DOCUMENT -> pages.document(declaredName(question.text("service")));
             case SETTINGS -> SettingsView.ofNode(application);
+            case CONTRACTS -> contracts.ofNode(question.text("main"));
             case TRACES -> TraceList.ofNode(recording, question.arguments());
             case TRACE -> SpanJson.ofNode(recording.trace(question.text("id")));
             case DEAD_LETTERS -> pages.deadLetters(question.text("query"));

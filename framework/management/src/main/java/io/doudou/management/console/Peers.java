@@ -96,7 +96,9 @@ final class Peers {
             var why = question.isTrusted() ? " " + registry.problem() : "";
             problem = ("The registry does not respond, so nodes may be missing." + why).strip();
         }
-        return Gathered.of(ask(Optional.of(question), others, timeout), problem);
+        // At the first question about contracts, a node searches its class path.
+        var limit = question.kind() == Question.Kind.CONTRACTS ? timeout.multipliedBy(2) : timeout;
+        return Gathered.of(ask(Optional.of(question), others, limit), problem);
     }
 
     /** Asks the nodes that have answered before; a change goes with the ticket of each. */

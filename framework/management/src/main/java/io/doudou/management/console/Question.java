@@ -19,6 +19,7 @@ record Question(Kind kind, Json arguments, boolean isTrusted) {
         SERVICE,
         DOCUMENT,
         SETTINGS,
+        CONTRACTS,
         TRACES,
         TRACE,
         DEAD_LETTERS,
@@ -30,7 +31,7 @@ record Question(Kind kind, Json arguments, boolean isTrusted) {
         boolean isPrivate() {
             return switch (this) {
                 case ABOUT, MAP, SERVICE, DOCUMENT, SETTINGS -> false;
-                case TRACES, TRACE, DEAD_LETTERS, PROGRESS, REPLAY, LOG_LEVEL -> true;
+                case CONTRACTS, TRACES, TRACE, DEAD_LETTERS, PROGRESS, REPLAY, LOG_LEVEL -> true;
             };
         }
 

@@ -15,6 +15,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,6 +40,19 @@ public final class ManagementClient {
         var whole = address.contains("://") ? address : "http://" + address;
         this.address = whole.replaceFirst("(/go-doudou)?/?$", "");
         this.authorization = authorization;
+    }
+
+    /**
+     * The value of the header {@code Authorization}: the token if there is one, else the password.
+     */
+    public static Optional<String> login(String token, String user, String password) {
+        if (!token.isBlank()) {
+            return Optional.of("Bearer " + token.strip());
+        }
+        var pair = user + ":" + password;
+        return pair.equals(":")
+                ? Optional.empty()
+                : Optional.of("Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));
     }
 
     /**
@@ -148,6 +162,9 @@ public final class ManagementClient {
     }
 
     private static String subject(String path) {
+        if (path.equals("/api/contracts")) {
+            return "contracts";
+        }
         return isOfConsole(path) ? "traces" : "queues";
     }
 

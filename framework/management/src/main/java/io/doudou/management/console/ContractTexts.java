@@ -1,0 +1,84 @@
+package io.doudou.management.console;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.doudou.contract.Contract;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.JarURLConnection;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.zip.ZipFile;
+
+/** Finds the contracts that the compiler has put on the class path of this node. */
+final class ContractTexts {
+    private ContractTexts() {}
+
+    /**
+     * One text for each interface and table; of several with one name, that of the loaded class.
+     */
+    static List<String> of(Collection<ClassLoader> loaders) throws IOException {
+        var texts = new TreeMap<String, String>();
+        for (var loader : loaders) {
+            for (var name : names(loader)) {
+                try (var in = loader.getResourceAsStream(Contract.FOLDER + name)) {
+                    // Some builds delete the class of a removed type, but not its resources.
+                    if (in != null
+                            && loader.getResource(name.replace('.', '/') + ".class") != null) {
+                        texts.putIfAbsent(name, new String(in.readAllBytes(), UTF_8));
+                    }
+                }
+            }
+        }
+        return List.copyOf(texts.values());
+    }
+
+    /** A class loader finds no folder in a jar that has only entries for files. */
+    private static Set<String> names(ClassLoader loader) throws IOException {
+        var names = new HashSet<String>();
+        for (var folder : Collections.list(loader.getResources(Contract.FOLDER))) {
+            names.addAll(namesAt(folder));
+        }
+        for (var entry : System.getProperty("java.class.path", "").split(File.pathSeparator, -1)) {
+            if (entry.endsWith(".jar") && new File(entry).isFile()) {
+                try (var jar = new ZipFile(entry)) {
+                    names.addAll(namesIn(jar));
+                }
+            }
+        }
+        return names;
+    }
+
+    private static List<String> namesAt(URL folder) throws IOException {
+        if (folder.getProtocol().equals("file")) {
+            try (var files = Files.list(Path.of(URI.create(folder.toString())))) {
+                return files.map(file -> String.valueOf(file.getFileName())).toList();
+            }
+        }
+        if (folder.openConnection() instanceof JarURLConnection connection) {
+            connection.setUseCaches(false);
+            try (var jar = connection.getJarFile()) {
+                return namesIn(jar);
+            }
+        }
+        return List.of();
+    }
+
+    private static List<String> namesIn(ZipFile jar) {
+        return jar.stream()
+                .filter(
+                        entry ->
+                                entry.getName().startsWith(Contract.FOLDER) && !entry.isDirectory())
+                .map(entry -> entry.getName().substring(Contract.FOLDER.length()))
+                .toList();
+    }
+}

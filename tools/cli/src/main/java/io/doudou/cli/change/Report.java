@@ -1,0 +1,101 @@
+package io.doudou.cli.change;
+
+import io.doudou.cli.cluster.Printable;
+import io.doudou.cli.shell.Terminal;
+import io.doudou.codec.tree.Json;
+import io.doudou.contract.Break;
+
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/** The findings of one comparison, for people and for programs. Not thread-safe. */
+public final class Report {
+    private final String comparedWith;
+    private final Set<Finding> findings = new LinkedHashSet<>();
+    private final Set<String> warnings = new LinkedHashSet<>();
+
+    /**
+     * @param who a program, a queue or a group of callers
+     * @param what continues the sentence that {@code who} begins
+     */
+    private record Finding(Verdict verdict, String who, String what, String name, String remedy) {
+        Json json() {
+            return Json.object()
+                    .put("verdict", verdict.word())
+                    .put("who", who)
+                    .put("message", who + " " + what)
+                    .putIfNotEmpty("name", name)
+                    .putIfNotEmpty("remedy", remedy);
+        }
+    }
+
+    Report(String comparedWith) {
+        this.comparedWith = comparedWith;
+    }
+
+    /** Adds a finding such as "billing reads Order.cents, which was removed". */
+    void add(Verdict verdict, String who, String verb, Break broken) {
+        var what = "%s %s, which %s".formatted(verb, broken.name(), broken.change());
+        findings.add(new Finding(verdict, who, what, broken.name(), broken.remedy()));
+    }
+
+    void breaks(String who, String what, String name, String remedy) {
+        findings.add(new Finding(Verdict.BREAKS, who, what, name, remedy));
+    }
+
+    void unknown(String who, String what) {
+        findings.add(new Finding(Verdict.UNKNOWN, who, what, "", ""));
+    }
+
+    /** Adds a problem that the cluster has already, and that does not change the verdict. */
+    void warn(String text) {
+        warnings.add(text);
+    }
+
+    /** The worst of the findings. */
+    public Verdict verdict() {
+        return findings.stream()
+                .map(Finding::verdict)
+                .max(Comparator.naturalOrder())
+                .orElse(Verdict.SAFE);
+    }
+
+    public Json json() {
+        return Json.object()
+                .put("verdict", verdict().word())
+                .put("comparedWith", comparedWith)
+                .put("findings", worstFirst().map(Finding::json).toList())
+                .put("warnings", Json.texts(List.copyOf(warnings)));
+    }
+
+    public void print(Terminal terminal) {
+        warnings.forEach(text -> terminal.warning(Printable.of(text)));
+        worstFirst()
+                .map(it -> "%-8s %s %s".formatted(it.verdict().word(), it.who(), it.what()))
+                .map(Printable::of)
+                .forEach(terminal::line);
+        worstFirst()
+                .filter(it -> !it.remedy().isEmpty())
+                .map(it -> Printable.of("remedy   " + it.name() + ": " + it.remedy()))
+                .distinct()
+                .forEach(terminal::line);
+        var answer =
+                switch (verdict()) {
+                    case SAFE -> "Yes: nothing breaks";
+                    case UNKNOWN -> "Unknown: not all that may break can be seen";
+                    case BREAKS -> "No: this deployment breaks something";
+                };
+        terminal.line(answer + ", compared with " + comparedWith + ".");
+    }
+
+    private Stream<Finding> worstFirst() {
+        return findings.stream().sorted(Comparator.comparing(Finding::verdict).reversed());
+    }
+
+    static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+}

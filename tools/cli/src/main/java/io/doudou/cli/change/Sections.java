@@ -1,0 +1,59 @@
+package io.doudou.cli.change;
+
+import io.doudou.contract.Block;
+import io.doudou.contract.Break;
+import io.doudou.contract.Comparison;
+import io.doudou.contract.Contract;
+import io.doudou.contract.Section;
+
+import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/** Chooses the parts of two contracts that are compared with each other. */
+final class Sections {
+    private Sections() {}
+
+    static List<Section> ofKind(List<Section> all, Section.Kind kind) {
+        return all.stream().filter(section -> section.kind() == kind).toList();
+    }
+
+    /** Whether these are two versions of a service or table: one of its two names may change. */
+    static boolean match(Section one, Section other) {
+        return one.kind() == other.kind()
+                && (one.name().equals(other.name()) || one.javaName().equals(other.javaName()));
+    }
+
+    static List<Section> matching(List<Section> all, List<Section> others) {
+        return all.stream().filter(one -> others.stream().anyMatch(it -> match(one, it))).toList();
+    }
+
+    /** A copy with the chosen methods or topics, and all types. */
+    static Section only(Section section, Predicate<String> isChosen) {
+        var operations = Set.copyOf(section.operations());
+        var blocks =
+                section.blocks().stream()
+                        .filter(it -> !operations.contains(it) || isChosen.test(it.name()));
+        return new Section(section.kind(), section.javaName(), section.name(), blocks.toList());
+    }
+
+    /** Each declaration of a topic, without the other topics of its interface. */
+    static List<Section> ofTopic(List<Section> all, String topic) {
+        return ofKind(all, Section.Kind.TOPICS).stream()
+                .map(section -> only(section, topic::equals))
+                .filter(section -> !section.operations().isEmpty())
+                .toList();
+    }
+
+    static List<String> topics(List<Section> all) {
+        return ofKind(all, Section.Kind.TOPICS).stream()
+                .flatMap(section -> section.operations().stream())
+                .map(Block::name)
+                .distinct()
+                .toList();
+    }
+
+    static List<Break> breaks(List<Section> before, List<Section> after) {
+        return Comparison.between(Contract.of(before), Contract.of(after));
+    }
+}
