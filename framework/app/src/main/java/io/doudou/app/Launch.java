@@ -123,6 +123,10 @@ record Launch(Settings settings, @Nullable Logging logging) {
                     .findFirst()
                     .map(page -> address + root + page.path())
                     .ifPresent(url -> LOG.log(Level.INFO, "documentation at {0}", url));
+            UnrecordedContracts.warnings(
+                            Launch.class.getClassLoader(),
+                            System.getProperty("java.class.path", ""))
+                    .forEach(warning -> LOG.log(Level.WARNING, warning));
         }
     }
 

@@ -18,7 +18,8 @@ public record Block(
             Comparator.comparing((Member each) -> each.kind() == Member.Kind.RETURNS)
                     .thenComparingInt(Member::number)
                     .thenComparing(Member::kind)
-                    .thenComparing(Member::name);
+                    .thenComparing(Member::name)
+                    .thenComparing(Member::type);
 
     /** The first word of its line. */
     public enum Kind {

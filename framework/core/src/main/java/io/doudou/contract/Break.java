@@ -99,12 +99,12 @@ public record Break(
         boolean isResponse = roles().anyMatch(Use.Role.RESPONSE::equals);
         if (direction == Direction.BOTH) {
             return "No order is safe while callers use it: move them off it first, or stop them and"
-                       + " deploy both sides together.";
+                    + " deploy both sides together.";
         }
         if (isRequest && isResponse) {
             return "It travels both ways: until the service and all callers are deployed, send only"
-                       + " values that both versions read. If there are none, deploy both sides"
-                       + " together.";
+                    + " values that both versions read. If there are none, deploy both sides"
+                    + " together.";
         }
         return isRequest == (direction == Direction.OLD_READERS)
                 ? "Deploy all nodes of the service first, then its callers."
@@ -116,10 +116,10 @@ public record Break(
             case OLD_READERS -> "Deploy all subscribers first, then the publishers.";
             case NEW_READERS ->
                     "Deploy all publishers first, and the subscribers once no older event, task or"
-                        + " dead letter waits.";
+                            + " dead letter waits.";
             case BOTH ->
-                    "Stop the publishers, wait until no event, task or dead letter is left, then"
-                        + " deploy the subscribers and the publishers.";
+                    "If it is still used: stop the publishers, wait until no event, task or dead"
+                            + " letter is left, then deploy the subscribers and the publishers.";
         };
     }
 
@@ -127,13 +127,13 @@ public record Break(
         return switch (direction) {
             case OLD_READERS ->
                     "Migrate the table and replace all nodes before a row gets the new form; after"
-                        + " that, a rollback cannot read the row.";
+                            + " that, a rollback cannot read the row.";
             case NEW_READERS ->
                     "Convert the stored rows, and keep old nodes from writing others, before the"
-                        + " first new node starts.";
+                            + " first new node starts.";
             case BOTH ->
-                    "Stop the old nodes, migrate the stored rows, then start the new nodes; a"
-                        + " rollback needs the opposite migration.";
+                    "If it is still used: stop the old nodes, migrate the stored rows, then start"
+                            + " the new nodes; a rollback needs the opposite migration.";
         };
     }
 }

@@ -93,7 +93,10 @@ public final class FieldNumbers {
     }
 
     private Member numbered(Member member) {
-        var old = unclaimed.stream().filter(each -> isContinuedBy(each, member)).findFirst();
+        var old =
+                unclaimed.stream()
+                        .filter(each -> isContinuedBy(each, member))
+                        .min(Comparator.comparing(each -> each.has(Attribute.REMOVED)));
         old.ifPresent(unclaimed::remove);
         if (member.number() == Member.NO_NUMBER
                 || member.has(Attribute.FIXED)

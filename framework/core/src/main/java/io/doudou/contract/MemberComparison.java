@@ -30,7 +30,7 @@ final class MemberComparison {
     private void compare(Member old, Member now) {
         if (old.kind() != now.kind()) {
             moved(old, now);
-        } else if (!old.key().equals(now.key())) {
+        } else if (!old.name().equals(now.name())) {
             renamed(old, now);
         }
         var oldType = TypeNames.anonymous(old, match.oldSection);
@@ -74,8 +74,11 @@ final class MemberComparison {
     }
 
     private void renamed(Member old, Member now) {
-        boolean isSentInHttp = old.kind() != Member.Kind.PATH && old.kind() != Member.Kind.BODY;
-        if (isSentInHttp || isProcedure()) {
+        boolean mattersInHttp =
+                old.kind() != Member.Kind.PATH
+                        && old.kind() != Member.Kind.BODY
+                        && !old.key().equals(now.key());
+        if (mattersInHttp || isProcedure()) {
             report(
                     old,
                     now,
@@ -211,7 +214,7 @@ final class MemberComparison {
                     now,
                     "is a new parameter",
                     "They would run the call without it; if that does harm, add a new method"
-                        + " instead",
+                            + " instead",
                     Direction.OLD_READERS);
         } else {
             addedOptional(now);
@@ -271,7 +274,7 @@ final class MemberComparison {
                         write -> {
                             var change =
                                     "is new, and is erased by a caller that reads the record"
-                                        + " without it and passes that to "
+                                            + " without it and passes that to "
                                             + write.operation();
                             var remedy =
                                     "Let %s keep the stored value when it is absent"

@@ -135,6 +135,7 @@ public final class Doudou implements Runnable {
                         .addSubcommand(http)
                         .addSubcommand(new Crud(context))
                         .addSubcommand(new Proto(context))
+                        .addSubcommand(new ContractCommand(context))
                         .addSubcommand(run)
                         .addSubcommand(new Pack(context))
                         .addSubcommand(new Push(context))

@@ -55,7 +55,7 @@ final class Pack implements Callable<Integer> {
         if (debian) {
             packing.addRuntime();
         }
-        var service = new ServiceBuild(context).run();
+        var service = ProjectContracts.buildRelease(context);
         var home = service.project().home();
         var packed = packing.pack(context, service, Manifests.serviceName(home), true);
         var script = new StartScript(packed);

@@ -5,6 +5,7 @@ import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Module;
+import io.doudou.cli.project.ModuleContract;
 import io.doudou.cli.project.Project;
 import io.doudou.generator.ProtoFiles;
 
@@ -37,7 +38,8 @@ import java.util.concurrent.Callable;
             "there, so components can be added, moved and removed without changing them.",
             "Types that several interfaces of a package share are in messages.proto.",
             "Changing the type of a component is an error, because callers with the old file",
-            "would read wrong values.",
+            "would read wrong values. From the first release on, the numbers are in",
+            "doudou.contract, which this command then updates too.",
             "",
             "  doudou svc proto",
             "  protoc -I src/main/resources --go_out=. shop/UserService.proto",
@@ -55,6 +57,11 @@ final class Proto implements Callable<Integer> {
     public Integer call() throws IOException {
         var project = Project.containing(context.folder());
         var code = new ProjectCode(context, project);
+        if (project.modules().stream()
+                .anyMatch(it -> !ModuleContract.released(it.folder()).isEmpty())) {
+            // The numbers of new fields must be recorded before another program gets them.
+            ProjectContracts.compile(context).update(List.of());
+        }
         try (var javac = new Javac()) {
             var files =
                     code.analyze(
@@ -92,7 +99,12 @@ final class Proto implements Callable<Integer> {
             var types = group.getValue().stream().map(elements::getTypeElement).toList();
             var options = project.generatorOptions(place.module());
             var protoFiles =
-                    ProtoFiles.of(elements, types, options, lock -> text(place.file(lock)));
+                    ProtoFiles.of(
+                            elements,
+                            types,
+                            options,
+                            ModuleContract.released(place.module().folder()),
+                            lock -> text(place.file(lock)));
             check(project, interfaces, protoFiles.problems());
             new TreeMap<>(protoFiles.texts())
                     .forEach((name, text) -> files.put(place.file(name), text));

@@ -102,7 +102,7 @@ final class Push implements Callable<Integer> {
     @Override
     public Integer call() {
         var platforms = platforms();
-        var service = new ServiceBuild(context).run();
+        var service = ProjectContracts.buildRelease(context);
         var home = service.project().home();
         var name = Manifests.serviceName(home);
         var plain = new Manifests(home, name, context.environment(), () -> nonSecret(service));

@@ -19,10 +19,21 @@ final class ServiceBuild {
 
     private final CommandContext context;
     private final Terminal terminal;
+    private final boolean warnsOfBreaks;
 
     ServiceBuild(CommandContext context) {
+        this(context, true);
+    }
+
+    private ServiceBuild(CommandContext context, boolean warnsOfBreaks) {
         this.context = context;
         this.terminal = context.terminal();
+        this.warnsOfBreaks = warnsOfBreaks;
+    }
+
+    /** For commands that report the breaks of a contract themselves. */
+    static ServiceBuild withoutContractWarnings(CommandContext context) {
+        return new ServiceBuild(context, false);
     }
 
     /**
@@ -33,15 +44,22 @@ final class ServiceBuild {
     Service run() {
         var project = Project.containing(context.folder()).service(context.folder());
         warnOfMissingSettings(project.home());
+        return Service.of(project, update(project));
+    }
+
+    /**
+     * Builds all modules of a project, which need not have a program, and returns their libraries.
+     */
+    Map<Module, Libraries> update(Project project) {
         var maven = new Maven(context.shell());
         if (Maven.librariesAreKnown(project) && Build.isCurrent(project)) {
-            return Service.of(project, maven.libraries(project));
+            return maven.libraries(project);
         }
         try (var step = terminal.step("Building " + project.home().getFileName())) {
             var libraries = maven.libraries(project);
             build(project, maven, libraries);
             step.done();
-            return Service.of(project, libraries);
+            return libraries;
         }
     }
 
@@ -58,7 +76,10 @@ final class ServiceBuild {
             return;
         }
         try (var javac = new Javac()) {
-            var errors = new Build(project, libraries, javac).update().report(project, terminal);
+            var errors =
+                    new Build(project, libraries, javac, warnsOfBreaks)
+                            .update()
+                            .report(project, terminal);
             if (!errors.isEmpty()) {
                 throw new Failure("it does not compile", errors);
             }

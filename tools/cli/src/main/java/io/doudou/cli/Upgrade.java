@@ -29,6 +29,7 @@ import java.util.stream.Stream;
             "rules that become stricter, raises the property doudou.defaults, and says what you",
             "must still do. It changes no source, setting or table, and never goes back to an",
             "older release. It exits with 1 while an earlier version is left that you must change.",
+            "It compiles a project that has no contract file, and records its contract.",
             ""
         })
 final class Upgrade implements Callable<Integer> {
@@ -79,18 +80,44 @@ final class Upgrade implements Callable<Integer> {
             var word = isCheck ? "  would change " : "  changed ";
             terminal.line(terminal.green(word) + plan.root().relativize(file.getKey()));
         }
-        listSteps(steps(plan));
+        listSteps(Stream.concat(steps(plan).stream(), recordContract(plan).stream()).toList());
         return isCheck || !plan.leftovers().isEmpty() ? Failure.FAILED : 0;
     }
 
-    private int reportUnchanged(UpgradePlan plan) {
+    private int reportUnchanged(UpgradePlan plan) throws IOException {
         var name = plan.root().getFileName();
         terminal.line(
                 plan.leftovers().isEmpty()
                         ? "%s has Doudou %s already.".formatted(name, version)
                         : "%s still names an earlier release than %s.".formatted(name, version));
-        listSteps(Stream.concat(plan.leftovers().stream(), plan.steps().stream()).toList());
+        listSteps(
+                Stream.of(plan.leftovers(), plan.steps(), recordContract(plan))
+                        .flatMap(List::stream)
+                        .toList());
         return plan.leftovers().isEmpty() ? 0 : Failure.FAILED;
+    }
+
+    /**
+     * Creates the contract files of a project that has none; returns the step if that is left to
+     * do.
+     */
+    private List<String> recordContract(UpgradePlan plan) throws IOException {
+        if (!plan.lacksContract()) {
+            return List.of();
+        }
+        var step =
+                "Record what callers and stored data depend on, before you change it: doudou svc"
+                        + " contract";
+        if (isCheck || keepsDefaults || !plan.leftovers().isEmpty()) {
+            return List.of(step);
+        }
+        try {
+            ProjectContracts.compile(context.in(plan.root())).update(List.of());
+            return List.of();
+        } catch (Failure failure) {
+            terminal.warning("the contract was not recorded: " + failure.message());
+            return List.of(step);
+        }
     }
 
     /** A project in which only some files were changed would have two releases. */

@@ -1,5 +1,6 @@
 package io.doudou.generator;
 
+import io.doudou.contract.Contract;
 import io.doudou.generator.check.Checks;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
@@ -10,6 +11,7 @@ import io.doudou.generator.shape.NumberLock.Numbered;
 import io.doudou.generator.shape.PackageNumbers;
 import io.doudou.generator.shape.PackageNumbers.Numbers;
 import io.doudou.generator.shape.ProtoInterface;
+import io.doudou.generator.shape.SectionNumbers;
 import io.doudou.generator.shape.Shapes;
 import io.doudou.generator.shape.ShapesReader;
 import io.doudou.generator.write.PackageFiles;
@@ -59,7 +61,19 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
             List<TypeElement> types,
             Map<String, String> options,
             Function<String, Optional<String>> locks) {
-        var packageReader = new PackageReader(elements, options, locks);
+        return of(elements, types, options, Contract.EMPTY, locks);
+    }
+
+    /**
+     * As above, with the numbers of a current contract. Field-number files then keep only names.
+     */
+    public static ProtoFiles of(
+            Elements elements,
+            List<TypeElement> types,
+            Map<String, String> options,
+            Contract released,
+            Function<String, Optional<String>> locks) {
+        var packageReader = new PackageReader(elements, options, released, locks);
         types.stream()
                 .sorted(Comparator.comparing(type -> type.getQualifiedName().toString()))
                 .forEach(packageReader::read);
@@ -82,6 +96,7 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
 
         private final Elements elements;
         private final Map<String, String> options;
+        private final Contract released;
         private final Function<String, Optional<String>> locks;
         private final List<InterfaceModel> all = new ArrayList<>();
         private final Map<String, List<String>> problems = new TreeMap<>();
@@ -89,9 +104,11 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
         PackageReader(
                 Elements elements,
                 Map<String, String> options,
+                Contract released,
                 Function<String, Optional<String>> locks) {
             this.elements = elements;
             this.options = options;
+            this.released = released;
             this.locks = locks;
         }
 
@@ -110,10 +127,15 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
 
         private NumberLock lock(String name) {
             try {
-                return locks.apply(name).map(NumberLock::parse).orElse(NumberLock.EMPTY);
+                return unlessReleased(
+                        locks.apply(name).map(NumberLock::parse).orElse(NumberLock.EMPTY));
             } catch (IllegalArgumentException failure) {
                 throw new IllegalArgumentException(name + ": " + failure.getMessage(), failure);
             }
+        }
+
+        private NumberLock unlessReleased(NumberLock lock) {
+            return released.isEmpty() ? lock : lock.withoutNumbers();
         }
 
         private InterfaceModel service(TypeElement type, NumberLock lock) {
@@ -132,9 +154,14 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
             return read(topics.contract(), ShapesReader.read(topics), lock, errors);
         }
 
-        private static InterfaceModel read(
+        private InterfaceModel read(
                 Service service, Shapes shapes, NumberLock lock, List<Problem> errors) {
-            var contract = new ProtoInterface(service.javaName().simpleName(), shapes, lock);
+            var numbers =
+                    released.section(service.javaName().canonicalName())
+                            .map(section -> SectionNumbers.lock(section, shapes, lock))
+                            .orElse(lock);
+            var contract =
+                    new ProtoInterface(service.javaName().simpleName(), shapes, lock, numbers);
             return new InterfaceModel(service, contract, errors);
         }
 
@@ -171,11 +198,11 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
                 texts.put(
                         name + SUFFIX,
                         ProtoWriter.write(each.service(), numbered.shapes(), packageFiles));
-                texts.put(name + LOCK_SUFFIX, numbered.lock().text());
+                texts.put(name + LOCK_SUFFIX, unlessReleased(numbered.lock()).text());
             }
             if (!numbers.names().isEmpty() || locks.apply(SHARED_LOCK).isPresent()) {
                 texts.put(NumberLock.SHARED + SUFFIX, ProtoWriter.writeShared(packageFiles));
-                texts.put(SHARED_LOCK, numbers.shared().text());
+                texts.put(SHARED_LOCK, unlessReleased(numbers.shared()).text());
             }
             return texts;
         }

@@ -103,9 +103,9 @@ class ProtoFileTest {
         var before = file("record User(int id, String name) {}", "").lock();
         assertThat(file("record User(String id, String name) {}", before).problems())
                 .containsExactly(
-                        "User.id is int32 with number 1 on the wire, and cannot become string;"
-                                + " give it another name (@JsonName), which gets a number of its"
-                                + " own, or delete its line in the lock file if no client uses it");
+                        "User.id is int32 with number 1 on the wire, and cannot become string; keep"
+                            + " it, and add an optional component with the new type, or delete its"
+                            + " line in the lock file if no client uses it");
         var without = file("record User(String name) {}", before).lock();
         assertThat(file("record User(String name, java.util.List<String> id) {}", without))
                 .extracting(ProtoSources.SingleProto::problems)

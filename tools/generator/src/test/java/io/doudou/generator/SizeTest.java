@@ -4,10 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
 
+import io.doudou.contract.Contract;
+
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
+import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -42,6 +46,40 @@ class SizeTest {
     @Test
     void fourTimesAsManyOperationsAreFourTimesTheWork() throws Exception {
         assertThat(allocated(4 * 160)).isLessThan(5 * allocated(160));
+    }
+
+    @Test
+    @Tag("timing")
+    @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    void checkingTheContractAddsAtMostATenthToTheCompilersTime() throws Exception {
+        var source = Files.writeString(output.resolve("LargeService.java"), source(OPERATIONS));
+        var first = Files.createDirectories(output.resolve("first"));
+        Compilation.of(Compilation.Compiler.JAVAC, List.of(source), first);
+        var released = Contract.compiled(first);
+        // Equal contracts would not be compared.
+        Files.writeString(source, source(OPERATIONS + 1));
+        long without = Long.MAX_VALUE;
+        long with = Long.MAX_VALUE;
+        for (int round = 0; round < 3; round++) {
+            without = Math.min(without, millisToCompile(source, Contract.EMPTY));
+            with = Math.min(with, millisToCompile(source, released));
+        }
+
+        System.out.printf(
+                "%d operations: %d ms without a contract, %d ms with one%n",
+                OPERATIONS, without, with);
+        assertThat(with).isLessThanOrEqualTo(without + without / 10);
+    }
+
+    /** The CPU time of the compiler's thread. */
+    private long millisToCompile(Path source, Contract released) throws IOException {
+        var target = Files.createTempDirectory(output, "classes");
+        Files.writeString(target.resolve(Contract.FILE), released.text());
+        var threads = ManagementFactory.getThreadMXBean();
+        long before = threads.getCurrentThreadCpuTime();
+        assertThat(Compilation.of(Compilation.Compiler.JAVAC, List.of(source), target).problems())
+                .isEmpty();
+        return TimeUnit.NANOSECONDS.toMillis(threads.getCurrentThreadCpuTime() - before);
     }
 
     /** The bytes that the processor allocates, which unlike time do not depend on the machine. */

@@ -1,6 +1,7 @@
 package io.doudou.cli.project;
 
 import io.doudou.cli.shell.Terminal;
+import io.doudou.contract.Contract;
 import io.doudou.release.Release;
 import io.doudou.release.StricterRule;
 
@@ -55,11 +56,19 @@ public final class Build {
     private final Project project;
     private final Map<Module, Libraries> libraries;
     private final Javac javac;
+    private final boolean warnsOfBreaks;
 
     public Build(Project project, Map<Module, Libraries> libraries, Javac javac) {
+        this(project, libraries, javac, true);
+    }
+
+    /** Breaks of a contract never fail this build; commands that release refuse them. */
+    public Build(
+            Project project, Map<Module, Libraries> libraries, Javac javac, boolean warnsOfBreaks) {
         this.project = project;
         this.libraries = libraries;
         this.javac = javac;
+        this.warnsOfBreaks = warnsOfBreaks;
     }
 
     /**
@@ -155,6 +164,7 @@ public final class Build {
     /** Removes the stamp, so that a build that fails or is killed is repeated. */
     static void begin(Module module) {
         invalidate(module);
+        ModuleContract.recompileIfChanged(module);
         try {
             FileTree.write(module.startStamp(), new byte[0]);
             CopiedResources.removeOutdated(module);
@@ -235,6 +245,7 @@ public final class Build {
         var compilation = compiled(module);
         if (compilation.succeeded()) {
             write(module, compilation);
+            ModuleContract.recheckInMaven(module);
             finish(module);
         }
         return compilation;
@@ -264,7 +275,12 @@ public final class Build {
                 Stream.of(
                         SERVICE_VERSION + module.pom().version(),
                         DEFAULTS + project.property(module, StricterRule.PROPERTY).orElse(""));
-        return Stream.concat(inherited, own).toList();
+        var options = new ArrayList<>(Stream.concat(inherited, own).toList());
+        options.removeIf(option -> option.startsWith(ModuleContract.OPTION));
+        options.add(
+                ModuleContract.OPTION
+                        + (warnsOfBreaks && !options.contains("-Werror") ? "warn" : "off"));
+        return options;
     }
 
     private void write(Module module, Compilation compilation) {
@@ -303,7 +319,9 @@ public final class Build {
     }
 
     private static boolean isCompilerOutput(String path) {
-        return path.endsWith(".class") || DOCUMENTS.stream().anyMatch(path::endsWith);
+        return path.endsWith(".class")
+                || path.startsWith(Contract.FOLDER)
+                || DOCUMENTS.stream().anyMatch(path::endsWith);
     }
 
     private static void writeSources(Module module, Compilation compilation) throws IOException {

@@ -37,7 +37,12 @@ public record CompiledFile(JavaFile file, Compilation compilation) {
     public static CompiledFile of(JavaFile file, List<Path> libraries, Javac javac) {
         var sources = List.of(file.source());
         return new CompiledFile(
-                file, javac.compile(sources, libraries, List.of(), List.of("-Xlint:none")));
+                file,
+                javac.compile(
+                        sources,
+                        libraries,
+                        List.of(),
+                        List.of("-Xlint:none", ModuleContract.OPTION + "off")));
     }
 
     /**

@@ -108,7 +108,7 @@ public final class Javac implements AutoCloseable {
             List<Path> resources,
             BiFunction<Analysis, Compilation, T> reader) {
         // A class that lacks a method must not hide errors in others.
-        var options = List.of("--should-stop=ifError=FLOW");
+        var options = List.of("--should-stop=ifError=FLOW", ModuleContract.OPTION + "off");
         var files = new MemoryFiles(inputs, resources);
         return run(sources, classPath, files, options, Javac::parseAndAnalyze, reader);
     }

@@ -93,7 +93,15 @@ public final class Maven {
             // Errors in other services of the repository do not matter.
             command.addAll(List.of("--projects", paths(project), "--also-make"));
         }
-        run(project.root(), purpose, command);
+        run(project, purpose, command);
+    }
+
+    private void run(Project project, String purpose, List<String> command) {
+        try {
+            run(project.root(), purpose, command);
+        } finally {
+            project.modules().forEach(ModuleContract::recheckInMaven);
+        }
     }
 
     /**
@@ -113,7 +121,7 @@ public final class Maven {
         var command = new ArrayList<>(List.of("mvn", "--quiet", "--batch-mode", "--fail-at-end"));
         command.addAll(List.of("--file", reactor.toString(), "--projects", modules, "--also-make"));
         command.addAll(compile ? List.of("compile") : List.of("-Dmaven.main.skip", "compile"));
-        run(project.root(), compile ? "compiling" : "resolving libraries", command);
+        run(project, compile ? "compiling" : "resolving libraries", command);
     }
 
     /**
@@ -132,7 +140,7 @@ public final class Maven {
                         "dependency:list",
                         "-DoutputAbsoluteArtifactFilename",
                         "-DoutputFile=target/doudou/libraries".replace('/', File.separatorChar)));
-        var maven = Program.in(root, command.toArray(String[]::new));
+        var maven = Program.in(root, command.toArray(String[]::new)).with("DOUDOU_CONTRACT", "off");
         var outcome = run(maven);
         if (outcome.lines().stream().anyMatch(line -> line.contains(CACHED_FAILURE))) {
             outcome = run(maven.with(List.of("--update-snapshots")));

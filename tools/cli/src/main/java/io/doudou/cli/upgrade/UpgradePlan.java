@@ -2,10 +2,14 @@ package io.doudou.cli.upgrade;
 
 import io.doudou.cli.edit.FileText;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.ModuleContract;
 import io.doudou.cli.project.Repository;
 import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -39,6 +44,8 @@ public record UpgradePlan(
         List<String> steps,
         String buildCommand) {
 
+    private static final Pattern CONTRACT_ANNOTATION =
+            Pattern.compile("@[\\w.]*\\b(Service|Topic|Table)\\b");
     private static final List<String> GRADLE_SETTINGS =
             List.of("settings.gradle", "settings.gradle.kts");
     private static final List<String> GRADLE_SCRIPTS = List.of("build.gradle", "build.gradle.kts");
@@ -79,6 +86,37 @@ public record UpgradePlan(
                 leftovers.map(it -> it.step(root)).distinct().toList(),
                 steps,
                 build.buildCommand());
+    }
+
+    /** Whether the project seems to have services, topics or tables, but no contract file. */
+    public boolean lacksContract() throws IOException {
+        var folders =
+                ProjectFiles.below(root).stream()
+                        .map(file -> file.resolveSibling(""))
+                        .distinct()
+                        .toList();
+        if (folders.stream().map(it -> it.resolve(ModuleContract.PATH)).anyMatch(Files::exists)) {
+            return false;
+        }
+        for (var folder : folders) {
+            var sources = folder.resolve("src/main");
+            if (Files.isDirectory(sources)
+                    && FileTree.files(sources).stream().anyMatch(UpgradePlan::mayHaveContract)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static boolean mayHaveContract(Path source) {
+        return source.toString().endsWith(".proto")
+                || (source.toString().endsWith(".java")
+                        && CONTRACT_ANNOTATION
+                                .matcher(
+                                        new String(
+                                                ProjectFiles.read(source),
+                                                StandardCharsets.ISO_8859_1))
+                                .find());
     }
 
     private static Path root(Path folder) {

@@ -42,6 +42,11 @@ public final class NumberLock {
             # The numbers that fields and constants have on the wire, for ever. Check this file in.
             # Written by 'doudou svc proto', read by the compiler. Sort out merges line by line.
             """;
+    private static final String NAMES_HEADER =
+            """
+            # The names in the .proto file; the numbers are in doudou.contract. Check this file in.
+            """;
+    private static final String DECLARED = "declares ";
     private static final String REMOVED = ", removed";
     private static final Pattern LINE =
             Pattern.compile("(\\w+)\\.(.+) = (\\d{1,9}) (.+?)(" + REMOVED + ")?");
@@ -54,9 +59,17 @@ public final class NumberLock {
     /** The names of messages and enums in the {@code .proto} file, where they differ from Java. */
     private final Map<String, String> names;
 
+    private final boolean isTakenOver;
+
     NumberLock(Map<String, Map<String, Line>> lines, Map<String, String> names) {
+        this(lines, names, false);
+    }
+
+    private NumberLock(
+            Map<String, Map<String, Line>> lines, Map<String, String> names, boolean isTakenOver) {
         this.lines = lines;
         this.names = names;
+        this.isTakenOver = isTakenOver;
     }
 
     /** One line of the file. */
@@ -87,11 +100,13 @@ public final class NumberLock {
             var name = NAME.matcher(each.strip());
             if (name.matches()) {
                 names.put(name.group(1), name.group(2));
+            } else if (each.startsWith(DECLARED)) {
+                lines.putIfAbsent(each.substring(DECLARED.length()).strip(), new HashMap<>());
             } else if (!each.isBlank() && !each.startsWith("#")) {
                 add(each.strip(), lineNumber, lines);
             }
         }
-        return new NumberLock(lines, names);
+        return new NumberLock(lines, names, text.contains(NAMES_HEADER.strip()));
     }
 
     private static void add(String text, int lineNumber, Map<String, Map<String, Line>> lines) {
@@ -126,14 +141,17 @@ public final class NumberLock {
 
     /** The text of the file. */
     public String text() {
-        var text = new StringBuilder(FILE_HEADER);
+        var text = new StringBuilder(isTakenOver ? NAMES_HEADER : FILE_HEADER);
         new TreeMap<>(names)
                 .forEach((name, protoName) -> text.append(name + CALLED + protoName).append('\n'));
         new TreeMap<>(lines).forEach((message, entries) -> write(text, message, entries.values()));
         return text.toString();
     }
 
-    private static void write(StringBuilder text, String message, Collection<Line> lines) {
+    private void write(StringBuilder text, String message, Collection<Line> lines) {
+        if (isTakenOver) {
+            text.append(DECLARED).append(message).append('\n');
+        }
         for (var line : sorted(lines)) {
             text.append(message).append('.').append(line.name()).append(" = ");
             text.append(line.number()).append(' ').append(line.type());
@@ -143,6 +161,17 @@ public final class NumberLock {
 
     private static List<Line> sorted(Collection<Line> lines) {
         return lines.stream().sorted(Comparator.comparingInt(Line::number)).toList();
+    }
+
+    /** The file after the contract has taken over its numbers: only the names are left. */
+    public NumberLock withoutNumbers() {
+        var declared = new TreeMap<String, Map<String, Line>>();
+        lines.keySet().forEach(name -> declared.put(name, Map.of()));
+        return new NumberLock(declared, names, true);
+    }
+
+    boolean isTakenOver() {
+        return isTakenOver;
     }
 
     /** Whether it has no lines, as before the file is written for the first time. */

@@ -110,8 +110,8 @@ final class Numbering {
     }
 
     private static String typeChangedMessage(String message, Line line, String type) {
-        return ("%s.%s %s %s with number %d on the wire, and cannot become %s; give it another name"
-                        + " (@JsonName), which gets a number of its own, or delete its line in"
+        return ("%s.%s %s %s with number %d on the wire, and cannot become %s; keep it, and add an"
+                        + " optional component with the new type, or delete its line in"
                         + " the lock file if no client uses it")
                 .formatted(
                         message,

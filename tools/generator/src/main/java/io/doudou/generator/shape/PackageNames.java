@@ -38,7 +38,7 @@ final class PackageNames {
 
     /** The priority for keeping a name: lower if clients may have known it for longer. */
     private int priority(Use use) {
-        var lock = use.contract().lock();
+        var lock = use.contract().file();
         if (lock.names().containsKey(use.name())) {
             return 0;
         }

@@ -98,7 +98,10 @@ public final class PackageNumbers {
         }
         moved.add(
                 new ProtoInterface(
-                        contract.name(), contract.shapes(), new NumberLock(own, protoNames)));
+                        contract.name(),
+                        contract.shapes(),
+                        contract.file(),
+                        new NumberLock(own, protoNames)));
     }
 
     private void move(

@@ -10,8 +10,10 @@ import java.util.stream.Collectors;
  * One service or topic interface: its message descriptors and its current field-number file.
  *
  * @param name the simple name of the interface
+ * @param file its field-number file, which says which names are published
+ * @param lock the same, or with the numbers of the contract
  */
-public record ProtoInterface(String name, Shapes shapes, NumberLock lock) {
+public record ProtoInterface(String name, Shapes shapes, NumberLock file, NumberLock lock) {
 
     /**
      * A fingerprint for each message and enum, ignoring protobuf's well-known types. Messages with

@@ -6,6 +6,7 @@ import io.doudou.contract.Contract;
 import io.doudou.contract.FieldNumbers;
 import io.doudou.contract.Member;
 import io.doudou.contract.Section;
+import io.doudou.generator.model.Origin;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.shape.NumberLock.Line;
 
@@ -43,11 +44,9 @@ public final class SectionNumbers {
     /**
      * A section and message descriptors with the same numbers.
      *
-     * @param lock these numbers, with the names of the interface's field-number file
      * @param problems conflicts with field-number files that the contract has not taken over
      */
-    public record Numbered(
-            Section section, Shapes shapes, NumberLock lock, List<Problem> problems) {}
+    public record Numbered(Section section, Shapes shapes, List<Problem> problems) {}
 
     /**
      * Numbers an interface. The released contract decides, then the field-number files, then the
@@ -58,17 +57,25 @@ public final class SectionNumbers {
         var numbers = new SectionNumbers(shapes, section);
         var locked = own.number(shapes, shared);
         var unreleased = numbers.withNumbers(section, locked);
+        boolean isReleased = released.section(section.javaName()).isPresent();
+        if (!isReleased && own.isTakenOver()) {
+            var message =
+                    "the field numbers of this interface were moved to %s, which lacks them; take it from version control, or delete %s if no program has the .proto file"
+                            .formatted(Contract.FILE, section.simpleName() + NumberLock.SUFFIX);
+            return new Numbered(unreleased, shapes, List.of(new Problem(Origin.NONE, message)));
+        }
         if (released.isEmpty()) {
-            return new Numbered(unreleased, locked.shapes(), own, locked.problems());
+            return new Numbered(unreleased, locked.shapes(), locked.problems());
         }
         var assigned = FieldNumbers.assign(released, unreleased);
-        var lock = new NumberLock(numbers.lines(assigned), own.names());
-        var problems =
-                released.section(section.javaName()).isPresent()
-                        ? List.<Problem>of()
-                        : locked.problems();
-        return new Numbered(
-                assigned, lock.number(shapes, NumberLock.EMPTY).shapes(), lock, problems);
+        var lock = lock(assigned, shapes, own);
+        var problems = isReleased ? List.<Problem>of() : locked.problems();
+        return new Numbered(assigned, lock.number(shapes, NumberLock.EMPTY).shapes(), problems);
+    }
+
+    /** The numbers of a section, with the names of the interface's field-number file. */
+    public static NumberLock lock(Section section, Shapes shapes, NumberLock own) {
+        return new NumberLock(new SectionNumbers(shapes, section).lines(section), own.names());
     }
 
     private String messageName(Block block) {

@@ -1,0 +1,176 @@
+package io.doudou.cli;
+
+import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.GradleContracts;
+import io.doudou.cli.project.ModuleContract;
+import io.doudou.cli.project.Project;
+import io.doudou.cli.project.Service;
+import io.doudou.cli.shell.Program;
+import io.doudou.cli.shell.Shell;
+import io.doudou.cli.shell.Terminal;
+import io.doudou.contract.Break;
+import io.doudou.contract.Contract;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+
+/** Checks and updates the contract files of a project, for all commands that release something. */
+final class ProjectContracts {
+
+    private static final String ALL = "all";
+    private static final String COMMAND = "doudou svc contract";
+
+    /** Variables by which build servers make themselves known. */
+    private static final List<String> PIPELINES =
+            List.of("CI", "JENKINS_URL", "TF_BUILD", "TEAMCITY_VERSION");
+
+    private final CommandContext context;
+    private final Terminal terminal;
+    private final List<ModuleContract> modules;
+
+    ProjectContracts(CommandContext context, List<ModuleContract> modules) {
+        this.context = context;
+        this.terminal = context.terminal();
+        this.modules =
+                modules.stream()
+                        .filter(each -> !each.released().isEmpty() || !each.current().isEmpty())
+                        .toList();
+    }
+
+    /** Builds the project of the current folder. */
+    static ProjectContracts compile(CommandContext context) throws IOException {
+        if (GradleContracts.isBuild(context.folder())) {
+            return new ProjectContracts(
+                    context, GradleContracts.compile(context.folder(), context.shell()));
+        }
+        var project = Project.containing(context.folder());
+        ServiceBuild.withoutContractWarnings(context).update(project);
+        return new ProjectContracts(context, ModuleContract.of(project));
+    }
+
+    /**
+     * Builds the service of the current folder for a release. The first one is recorded.
+     *
+     * @throws Failure if a contract is broken, or its file is out of date
+     */
+    static Service buildRelease(CommandContext context) {
+        var service = ServiceBuild.withoutContractWarnings(context).run();
+        new ProjectContracts(context, ModuleContract.of(service.project())).release();
+        return service;
+    }
+
+    private void release() {
+        if (!isEmpty() && modules.stream().map(ModuleContract::file).noneMatch(Files::exists)) {
+            terminal.warning(
+                    "there is no %s, so nothing keeps the next version from breaking this one; run: %s"
+                            .formatted(Contract.FILE, COMMAND));
+            return;
+        }
+        var outdated = modules.stream().filter(ModuleContract::isOutdated).toList();
+        if (outdated.stream().anyMatch(each -> !each.released().isEmpty() || wouldBeLost(each))) {
+            check();
+        }
+        outdated.forEach(this::write);
+    }
+
+    /**
+     * Nobody commits what a pipeline writes into its checkout, so each release would be the first.
+     */
+    private boolean wouldBeLost(ModuleContract module) {
+        if (PIPELINES.stream().noneMatch(context.environment()::containsKey)) {
+            return false;
+        }
+        try {
+            var main = module.file().resolve("../..").normalize();
+            return context.shell()
+                    .run(
+                            Program.in(
+                                    context.folder(),
+                                    "git",
+                                    "ls-files",
+                                    "--error-unmatch",
+                                    main.toString()))
+                    .succeeded();
+        } catch (Shell.MissingProgram noGit) {
+            return true;
+        }
+    }
+
+    /** Whether no module has, or had, a service, a topic or a table. */
+    boolean isEmpty() {
+        return modules.isEmpty();
+    }
+
+    /** Throws a {@link Failure} unless each file describes the classes of its module. */
+    void check() {
+        refuse(breaks());
+        var outdated = modules.stream().filter(ModuleContract::isOutdated).map(this::path).toList();
+        if (!outdated.isEmpty()) {
+            throw new Failure(
+                    "the contract is out of date; run '" + COMMAND + "', and check in:", outdated);
+        }
+    }
+
+    /**
+     * Writes the files, and prints how to deploy the breaks.
+     *
+     * @throws Failure before it writes, unless the names are exactly those of the breaks
+     */
+    void update(List<String> accepted) {
+        var breaks = breaks();
+        var names = breaks.stream().map(Break::name).distinct().toList();
+        for (var name : accepted) {
+            if (!name.equals(ALL) && !names.contains(name)) {
+                throw Failure.usageError(
+                        "no break is called %s; there are: %s"
+                                .formatted(
+                                        name, names.isEmpty() ? "none" : String.join(" ", names)));
+            }
+        }
+        if (!accepted.contains(ALL)) {
+            refuse(breaks.stream().filter(each -> !accepted.contains(each.name())).toList());
+        }
+        modules.forEach(this::write);
+        printOrder(breaks);
+    }
+
+    private List<Break> breaks() {
+        return modules.stream().flatMap(each -> each.breaks().stream()).toList();
+    }
+
+    private static void refuse(List<Break> breaks) {
+        if (!breaks.isEmpty()) {
+            throw new Failure(
+                    "these changes break the contract; undo them, or name them all after one"
+                            + " --accept",
+                    breaks.stream().map(Break::refusal).toList());
+        }
+    }
+
+    private void write(ModuleContract module) {
+        if (module.isOutdated()) {
+            module.write();
+            terminal.line(terminal.green("  wrote ") + path(module) + " (check it in)");
+        } else {
+            terminal.line(terminal.dim("  kept  " + path(module) + " (up to date)"));
+        }
+    }
+
+    private void printOrder(List<Break> breaks) {
+        for (var each : breaks) {
+            terminal.blank();
+            terminal.line(terminal.bold("Accepted: " + each.name() + " " + each.change()));
+            each.order().forEach(step -> terminal.line("  " + step));
+        }
+        if (breaks.stream().map(Break::order).distinct().count() > 1) {
+            terminal.blank();
+            terminal.line(
+                    "If these orders contradict each other, release the changes one at a time.");
+        }
+    }
+
+    private String path(ModuleContract module) {
+        return context.folder().relativize(module.file()).toString().replace('\\', '/');
+    }
+}

@@ -1,0 +1,115 @@
+package io.doudou.cli;
+
+import static io.doudou.cli.CommandRun.succeeding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.doudou.cli.project.ModuleContract;
+import io.doudou.cli.shell.Program;
+import io.doudou.cli.shell.Shell;
+import io.doudou.contract.Contract;
+import io.doudou.time.Ticker;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+
+/** No forgotten step leaves a release without a contract. The transcript shows the usual way. */
+class ContractReleaseTest {
+
+    @TempDir private Path folder;
+    private Path project;
+    private Path file;
+
+    @BeforeEach
+    void createProject() {
+        succeeding(folder, "svc", "init", "shop");
+        project = folder.resolve("shop");
+        file = project.resolve("api").resolve(ModuleContract.PATH);
+    }
+
+    @Test
+    void theFirstReleaseIsRecordedButNotInTheCheckoutOfAPipeline() throws IOException {
+        assertThat(file).hasContent(Contract.EMPTY.text());
+        Shell.system().run(Program.in(project, "git", "add", "."));
+
+        assertThatThrownBy(() -> release(Map.of("CI", "true"))).hasMessageContaining("out of date");
+
+        assertThat(release(Map.of())).contains("doudou.contract (check it in)");
+        assertThat(Contract.read(file).section("shop.Shop")).isPresent();
+        assertThat(project.resolve("api/target/classes/" + Contract.FILE))
+                .hasSameBinaryContentAs(file);
+    }
+
+    @Test
+    void aProjectWithoutTheFileIsWarnedUntilAnUpgradeCreatesIt() throws IOException {
+        Files.delete(file);
+
+        assertThat(release(Map.of())).contains("warning: there is no doudou.contract");
+        assertThat(succeeding(project, "upgrade", "--keep-defaults"))
+                .contains("doudou svc contract");
+        assertThat(file).doesNotExist();
+
+        succeeding(project, "upgrade");
+
+        assertThat(Contract.read(file).section("shop.Shop")).isPresent();
+    }
+
+    @Test
+    void aSecondInterfaceSharesTheReleasedNumbersAndLeavesThePublishedNames() throws IOException {
+        succeeding(project, "svc", "contract");
+        succeeding(project, "svc", "proto");
+        var query = project.resolve("api/src/main/java/shop/PageQuery.java");
+        Files.writeString(
+                query,
+                Files.readString(query)
+                        .replace("String name,", "String color, @Nullable String name,"));
+        var shop = Files.readString(query.resolveSibling("Shop.java"));
+        Files.writeString(
+                query.resolveSibling("Admin.java"),
+                shop.replace("interface Shop", "interface Admin"));
+
+        succeeding(project, "svc", "proto");
+
+        assertThat(file.resolveSibling("shop/messages.proto"))
+                .content()
+                .contains("string color = 5;");
+        assertThat(file.resolveSibling("shop/Shop.proto")).content().contains("(GetItemRequest)");
+        assertThat(succeeding(project, "svc", "proto")).doesNotContain("wrote");
+
+        Files.delete(file);
+        assertThat(CommandRun.of(new ProjectShell(), project, "svc", "proto").output())
+                .contains("were moved to doudou.contract, which lacks them");
+    }
+
+    @Test
+    void mavenCompilesAgainWhatWasBuiltDespiteABreak() throws IOException {
+        succeeding(project, "svc", "contract");
+        succeeding(project, "run", "--check");
+        var state = Files.createDirectories(project.resolve("api/target/maven-status"));
+        var source = project.resolve("api/src/main/java/shop/Shop.java");
+        Files.writeString(source, Files.readString(source).replace("int id", "int number"));
+
+        assertThat(succeeding(project, "run", "--check")).contains("getItem.id was renamed");
+        assertThat(state).doesNotExist();
+    }
+
+    private String release(Map<String, String> environment) {
+        var output = new StringWriter();
+        ProjectContracts.buildRelease(
+                new CommandContext(
+                        CommandRun.terminal(output),
+                        new ProjectShell(),
+                        project,
+                        environment,
+                        Ticker.system()));
+        return output.toString();
+    }
+}
