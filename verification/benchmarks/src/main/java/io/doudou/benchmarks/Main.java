@@ -77,7 +77,7 @@ final class Main {
         switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
             case "http" -> Bench.run(arguments);
             case "gateway" -> GatewayBench.run(arguments);
-            case "carriers" -> CarrierWakeUp.run(arguments);
+            case "carriers" -> SchedulerWakeUp.run(arguments);
             case "fair" -> FairBench.run(arguments);
             case "frameworks" -> FrameworksBench.run(arguments);
             case "overload" -> OverloadBench.run(arguments);

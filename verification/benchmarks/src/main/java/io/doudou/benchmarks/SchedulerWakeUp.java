@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * parallelism was raised, with and without the empty threads that {@code CarrierThreads} starts.
  * Each trial is a new JVM that uses only the JDK.
  */
-final class CarrierWakeUp {
+final class SchedulerWakeUp {
 
     private static final int TRIALS = 5;
     private static final Duration WAIT_MAX = Duration.ofSeconds(2);
@@ -24,7 +24,7 @@ final class CarrierWakeUp {
     /** The JDK starts one empty thread itself, which is enough while only one thread waits. */
     private static final int WAITING = 10;
 
-    private CarrierWakeUp() {}
+    private SchedulerWakeUp() {}
 
     static void run(List<String> arguments) throws IOException {
         var report = new Report();
@@ -44,7 +44,8 @@ final class CarrierWakeUp {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var classPath = System.getProperty("java.class.path");
         var command =
-                new ProcessBuilder(java, "-cp", classPath, CarrierWakeUp.class.getName(), emptyMax);
+                new ProcessBuilder(
+                        java, "-cp", classPath, SchedulerWakeUp.class.getName(), emptyMax);
         try (var output =
                 command.redirectError(ProcessBuilder.Redirect.INHERIT).start().inputReader()) {
             return Double.parseDouble(output.readAllAsString());
