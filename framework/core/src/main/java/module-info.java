@@ -42,6 +42,11 @@ module io.doudou.core {
             io.doudou.data,
             io.doudou.jobs;
     exports io.doudou.option;
+    exports io.doudou.outgoing to
+            io.doudou.app,
+            io.doudou.http.api,
+            io.doudou.http.client,
+            io.doudou.security;
     exports io.doudou.plugin;
     exports io.doudou.plugin.pem to
             io.doudou.http.server,

@@ -14,6 +14,7 @@ import io.doudou.http.Routes;
 import io.doudou.http.Surface;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
+import io.doudou.outgoing.UrlConnections;
 import io.doudou.registry.Roster;
 import io.doudou.registry.Service;
 import io.doudou.task.WorkerStatus;
@@ -84,11 +85,14 @@ record ApplicationView(
     @Override
     public void look(Check check) throws Exception {
         var context = new Surroundings(check.limit(), connections.registry(), announced());
-        Caller.PROGRAM.call(
-                () -> {
-                    check.inspection().look(context);
-                    return check;
-                });
+        ScopedValue.where(UrlConnections.SETTINGS, settings())
+                .call(
+                        () ->
+                                Caller.PROGRAM.call(
+                                        () -> {
+                                            check.inspection().look(context);
+                                            return check;
+                                        }));
     }
 
     @Override

@@ -64,13 +64,13 @@ public record Check(String name, Inspection inspection, Duration limit, boolean 
     }
 
     /**
-     * Sends a GET request; a 2xx status is healthy. Redirects are not followed.
+     * Sends a GET request; a 2xx status is healthy. Redirects are not followed. {@code
+     * GDD_CLIENT_TRUST} and {@code GDD_CLIENT_PROXY} apply.
      *
      * @throws IllegalArgumentException when the address is not an HTTP URL
      */
     public static Check http(String name, URI address) {
-        var checked = NetworkChecks.checkedHttp(address);
-        return of(name, context -> NetworkChecks.get(checked, context.limit()));
+        return of(name, new HttpInspection(address));
     }
 
     /** Resolves a host name; the JVM caches results for 30 s. */

@@ -6,6 +6,7 @@ import io.doudou.fault.Unreachable;
 import io.doudou.option.Option;
 import io.doudou.option.Setting;
 import io.doudou.option.Settings;
+import io.doudou.outgoing.TlsContexts;
 
 import org.jspecify.annotations.Nullable;
 
@@ -56,7 +57,8 @@ public final class FailoverClient implements AutoCloseable {
      * @param system its name in messages
      * @param servers their URLs
      * @param timeout for opening a connection
-     * @param trust the option for {@link Trust#context(Settings, Option)}
+     * @param trust the option for {@link Trust#context(Settings, Option)}; if it is not set, {@code
+     *     GDD_CLIENT_TRUST} applies too
      */
     public FailoverClient(
             String system,
@@ -68,7 +70,7 @@ public final class FailoverClient implements AutoCloseable {
                 system,
                 servers,
                 timeout,
-                () -> Trust.context(settings, trust),
+                () -> new TlsContexts(settings).forHttp(trust),
                 failure -> failure instanceof SSLException ? "; see " + trust.key() : "");
     }
 
@@ -88,7 +90,7 @@ public final class FailoverClient implements AutoCloseable {
                 system,
                 servers,
                 timeout,
-                () -> Trust.context(settings, trust, certificate, key),
+                () -> new TlsContexts(settings, certificate, key).forHttp(trust),
                 failure -> tlsHint(failure, trust, certificate));
     }
 

@@ -1,8 +1,8 @@
 package io.doudou.http;
 
 import io.doudou.api.Api;
-import io.doudou.http.text.ForwardProxy;
 import io.doudou.option.Option;
+import io.doudou.outgoing.OutgoingOptions;
 
 import java.time.Duration;
 import java.util.List;
@@ -140,8 +140,10 @@ public final class ClientOptions {
 
     /**
      * A PEM file with the certificates that https nodes are verified with. Empty: those of the JDK.
+     * HTTP health checks, token issuers, Consul, etcd and Eureka trust them besides those of the
+     * JDK, unless they have a file of their own.
      */
-    public static final Option<String> TRUST = Option.text("GDD_CLIENT_TRUST", "");
+    public static final Option<String> TRUST = OutgoingOptions.TRUST;
 
     /**
      * A PEM file with the client certificate and its chain, for https nodes that ask for one. If
@@ -154,21 +156,15 @@ public final class ClientOptions {
     public static final Option<String> OWN_KEY = Option.text("GDD_CLIENT_TLS_KEY", "");
 
     /**
-     * The forward proxy for token issuers and services with configured addresses: {@code
-     * proxy.example:3128} or {@code http://user:password@proxy.example:3128}. Nodes of a registry
-     * are called directly. {@code none}: no proxy. Empty: the one that Java's system properties
-     * name, {@code http.proxyHost} or {@code https.proxyHost}, if any.
+     * The forward proxy for token issuers, HTTP health checks and services with configured
+     * addresses: {@code proxy.example:3128} or {@code http://user:password@proxy.example:3128}.
+     * Nodes of a registry are called directly. {@code none}: no proxy. Empty: the one that Java's
+     * system properties name, {@code http.proxyHost} or {@code https.proxyHost}, if any.
      */
-    public static final Option<String> PROXY =
-            Option.text("GDD_CLIENT_PROXY", "")
-                    .where(
-                            ForwardProxy::isChoice,
-                            "none, host:port or http://user:password@host:port")
-                    .secret();
+    public static final Option<String> PROXY = OutgoingOptions.PROXY;
 
     /** Hosts that are called without {@link #PROXY}; {@code *} stands for any characters. */
-    public static final Option<String> PROXY_EXCEPT =
-            Option.text("GDD_CLIENT_PROXY_EXCEPT", "localhost,127.*,::1");
+    public static final Option<String> PROXY_EXCEPT = OutgoingOptions.PROXY_EXCEPT;
 
     /**
      * The encoding of calls to go-micro nodes that announce none: {@code json}, {@code protobuf},

@@ -2,21 +2,16 @@ package io.doudou.security;
 
 import com.nimbusds.jose.util.JSONObjectUtils;
 
-import io.doudou.http.ClientOptions;
-import io.doudou.http.text.ProxyChoice;
 import io.doudou.option.Settings;
-import io.doudou.plugin.Trust;
+import io.doudou.outgoing.UrlConnections;
 
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
-import java.net.InetSocketAddress;
-import java.net.Proxy;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
-import java.net.URLConnection;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
@@ -28,9 +23,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.SSLException;
-import javax.net.ssl.SSLSocketFactory;
 
 /** Fetches JSON documents from an issuer, within limits of time and size. Thread-safe. */
 final class IssuerConnection {
@@ -43,16 +36,11 @@ final class IssuerConnection {
     private static final Pattern CLIENT_ERROR =
             Pattern.compile("\"(invalid|unauthorized)_client\"");
 
-    private final SSLSocketFactory tls;
-    private final ProxyChoice proxies;
+    private final UrlConnections connections;
     private final Duration timeout;
 
     private IssuerConnection(Settings settings) {
-        this.tls = Trust.context(settings, LoginOptions.TRUST).getSocketFactory();
-        this.proxies =
-                new ProxyChoice(
-                        settings.get(ClientOptions.PROXY),
-                        settings.get(ClientOptions.PROXY_EXCEPT));
+        this.connections = UrlConnections.of(settings, LoginOptions.TRUST);
         this.timeout = settings.get(LoginOptions.TIMEOUT);
     }
 
@@ -139,7 +127,7 @@ final class IssuerConnection {
     }
 
     private HttpURLConnection open(String address) throws IOException {
-        var connection = routed(url(address));
+        var connection = connections.open(url(address));
         // A redirect is a mistake in the settings, and would pass the credentials on.
         connection.setInstanceFollowRedirects(false);
         connection.setConnectTimeout(Math.toIntExact(timeout.toMillis()));
@@ -156,34 +144,6 @@ final class IssuerConnection {
         } catch (URISyntaxException malformed) {
             throw new IOException(address + " is not a URL", malformed);
         }
-    }
-
-    /** A connection that goes through the forward proxy, if one applies. */
-    private HttpURLConnection routed(URL url) throws IOException {
-        if (proxies.isLeftToSystem()) {
-            return secured(url.openConnection(), tls);
-        }
-        var proxy = proxies.of(url.getHost().replaceAll("[\\[\\]]", "")).orElse(null);
-        if (proxy == null) {
-            return secured(url.openConnection(Proxy.NO_PROXY), tls);
-        }
-        var hasLogin = !proxy.authorization().isEmpty();
-        if (hasLogin && url.getProtocol().equals("https")) {
-            return secured(url.openConnection(Proxy.NO_PROXY), new ProxyTunnels(proxy, tls));
-        }
-        var at = InetSocketAddress.createUnresolved(proxy.host(), proxy.port());
-        var connection = secured(url.openConnection(new Proxy(Proxy.Type.HTTP, at)), tls);
-        if (hasLogin) {
-            connection.setRequestProperty("Proxy-Authorization", proxy.authorization());
-        }
-        return connection;
-    }
-
-    private static HttpURLConnection secured(URLConnection connection, SSLSocketFactory sockets) {
-        if (connection instanceof HttpsURLConnection secure) {
-            secure.setSSLSocketFactory(sockets);
-        }
-        return (HttpURLConnection) connection;
     }
 
     private static Map<String, Object> json(String address, String text) throws IOException {

@@ -96,7 +96,10 @@ public final class LoginOptions {
             Option.duration("GDD_LOGIN_CLOCK_SKEW", Duration.ofSeconds(30))
                     .within(Duration.ZERO, Duration.ofMinutes(1));
 
-    /** A PEM file with the trusted certificates for the issuer. Empty: those of the JDK. */
+    /**
+     * A PEM file with the trusted certificates for the issuer. Empty: those of the JDK and of
+     * {@code GDD_CLIENT_TRUST}.
+     */
     public static final Option<String> TRUST = Option.text("GDD_LOGIN_TRUST", "");
 
     /**

@@ -31,6 +31,7 @@ final class OtherIssuers {
                     LoginOptions.AUDIENCE,
                     LoginOptions.CLOCK_SKEW,
                     LoginOptions.TIMEOUT,
+                    ClientOptions.TRUST,
                     ClientOptions.PROXY,
                     ClientOptions.PROXY_EXCEPT);
 

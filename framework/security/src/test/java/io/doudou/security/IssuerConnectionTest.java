@@ -64,6 +64,18 @@ class IssuerConnectionTest {
     }
 
     @Test
+    void theTrustOfClientsAppliesUnlessTheIssuerHasItsOwn(@TempDir Path folder) throws Exception {
+        var certificate = Certificate.make(folder, "ip:127.0.0.1");
+        var tls = new HashMap<String, String>();
+        tls.put("GDD_LOGIN_KEY_SET", keysOverTls(certificate));
+        tls.put("GDD_CLIENT_TRUST", "" + certificate.certificate());
+        assertThat(who(proxied("", tls))).isEqualTo("ada []");
+
+        tls.put("GDD_LOGIN_TRUST", "" + Certificate.client(folder, "other").certificate());
+        assertThat(who(proxied("", tls))).contains("issuer.unreachable");
+    }
+
+    @Test
     void tlsIsTunnelledWithTheCredentialsOfTheProxy(@TempDir Path folder) throws Exception {
         var certificate = Certificate.make(folder, "ip:127.0.0.1");
         var keys = keysOverTls(certificate);

@@ -35,7 +35,7 @@ public final class ConsulOptions {
 
     /**
      * A PEM file with the certificates that an agent at {@code https://} is verified with. Empty:
-     * those of the JDK.
+     * those of the JDK and of {@code GDD_CLIENT_TRUST}.
      */
     public static final Option<String> TRUST =
             Option.text("GDD_CONSUL_TRUST", "").orKey("CONSUL_CACERT");

@@ -31,7 +31,7 @@ public final class EtcdOptions {
 
     /**
      * A PEM file with the certificates that members at {@code https://} are verified with. Empty:
-     * those of the JDK.
+     * those of the JDK and of {@code GDD_CLIENT_TRUST}.
      */
     public static final Option<String> TRUST = Option.text("GDD_ETCD_TRUST", "");
 

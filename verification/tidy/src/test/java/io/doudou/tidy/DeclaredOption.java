@@ -8,9 +8,11 @@ import io.doudou.option.Settings;
 import io.doudou.text.SourceTree;
 
 import java.nio.file.Files;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * An option as the code declares it.
@@ -34,6 +36,15 @@ record DeclaredOption(Option<?> option, JavaField constant, String comment) {
                 .filter(field -> field.getModifiers().contains(JavaModifier.STATIC))
                 .filter(field -> !field.isAnnotatedWith(Deprecated.class))
                 .map(field -> new DeclaredOption(value(field), field, comment(field)))
+                // An exported constant may describe an option that a lower module declares.
+                .collect(
+                        Collectors.toMap(
+                                DeclaredOption::option,
+                                each -> each,
+                                (one, alias) -> one.comment.isEmpty() ? alias : one,
+                                IdentityHashMap::new))
+                .values()
+                .stream()
                 .sorted((one, other) -> one.option.key().compareTo(other.option.key()))
                 .toList();
     }

@@ -1,10 +1,9 @@
 package io.doudou.http.client;
 
-import io.doudou.http.ClientOptions;
 import io.doudou.http.socket.NodeAddress;
-import io.doudou.http.text.ForwardProxy;
-import io.doudou.http.text.ProxyChoice;
 import io.doudou.option.Settings;
+import io.doudou.outgoing.ForwardProxy;
+import io.doudou.outgoing.ProxyChoice;
 
 import java.net.InetSocketAddress;
 import java.net.Proxy;
@@ -21,10 +20,7 @@ final class ForwardProxies {
     private final ProxyChoice choice;
 
     ForwardProxies(Settings settings) {
-        this.choice =
-                new ProxyChoice(
-                        settings.get(ClientOptions.PROXY),
-                        settings.get(ClientOptions.PROXY_EXCEPT));
+        this.choice = new ProxyChoice(settings);
     }
 
     /** Returns the address with its forward proxy, if one applies. */

@@ -1,6 +1,6 @@
 package io.doudou.http.socket;
 
-import io.doudou.http.text.ForwardProxy;
+import io.doudou.outgoing.ForwardProxy;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,4 +1,4 @@
-package io.doudou.plugin;
+package io.doudou.outgoing;
 
 import java.net.Socket;
 import java.security.cert.CertificateException;

@@ -1,4 +1,4 @@
-package io.doudou.plugin;
+package io.doudou.outgoing;
 
 import io.doudou.option.Option;
 import io.doudou.option.Settings;

@@ -1,6 +1,4 @@
-package io.doudou.security;
-
-import io.doudou.http.text.ForwardProxy;
+package io.doudou.outgoing;
 
 import java.io.IOException;
 import java.io.InputStream;

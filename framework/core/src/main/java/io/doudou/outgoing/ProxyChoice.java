@@ -1,4 +1,6 @@
-package io.doudou.http.text;
+package io.doudou.outgoing;
+
+import io.doudou.option.Settings;
 
 import java.util.Arrays;
 import java.util.List;
@@ -12,14 +14,10 @@ public final class ProxyChoice {
     private final String configured;
     private final List<Pattern> noProxyHosts;
 
-    /**
-     * @param configured the address of a proxy, {@link ForwardProxy#NONE}, or nothing
-     * @param exceptions hosts, separated by commas; {@code *} stands for any characters
-     */
-    public ProxyChoice(String configured, String exceptions) {
-        this.configured = configured;
+    public ProxyChoice(Settings settings) {
+        this.configured = settings.get(OutgoingOptions.PROXY);
         this.noProxyHosts =
-                Arrays.stream(exceptions.split(","))
+                Arrays.stream(settings.get(OutgoingOptions.PROXY_EXCEPT).split(","))
                         .map(String::strip)
                         .map(ProxyChoice::pattern)
                         .toList();

@@ -1,4 +1,4 @@
-package io.doudou.http.text;
+package io.doudou.outgoing;
 
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
