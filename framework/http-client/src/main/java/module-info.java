@@ -1,6 +1,7 @@
 /** Calls other services over HTTP. */
 @SuppressWarnings("module") // The modules it exports to are compiled after it.
 module io.doudou.http.client {
+    exports io.doudou.client;
     exports io.doudou.http.client to
             io.doudou.app,
             io.doudou.gateway,
@@ -12,7 +13,7 @@ module io.doudou.http.client {
 
     requires transitive io.doudou.core;
     requires transitive org.jspecify;
-    requires io.doudou.http.api;
+    requires transitive io.doudou.http.api;
     requires io.doudou.http.engine;
     requires io.doudou.http.syntax;
     requires io.netty.buffer;
@@ -21,4 +22,6 @@ module io.doudou.http.client {
     requires io.netty.common;
     requires io.netty.handler;
     requires io.netty.transport;
+
+    uses io.doudou.plugin.Plugin;
 }

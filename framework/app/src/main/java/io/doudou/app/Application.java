@@ -12,7 +12,6 @@ import io.doudou.health.Check;
 import io.doudou.health.Resource;
 import io.doudou.http.Authenticator;
 import io.doudou.http.CallFilter;
-import io.doudou.http.ClientOptions;
 import io.doudou.http.Filter;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.LoginScheme;
@@ -22,7 +21,6 @@ import io.doudou.http.ServiceClients;
 import io.doudou.http.Surface;
 import io.doudou.http.Tracing;
 import io.doudou.http.client.Client;
-import io.doudou.http.client.Clients;
 import io.doudou.http.client.TypedClient;
 import io.doudou.job.Job;
 import io.doudou.job.lease.LeaseStore;
@@ -428,11 +426,9 @@ public final class Application implements AutoCloseable, ServiceClients {
     private ServiceClient client(String name, Supplier<Client> client) {
         credentials.noteClient(name);
         observers.noteClient(name);
-        return new TypedClient(
+        return TypedClient.of(
                 server -> server.isEmpty() ? client.get() : clientOf(name + "-" + server),
-                settings.get(ClientOptions.TIMEOUT),
-                settings.get(ClientOptions.GZIP),
-                Clients.limits(settings).responseBytesMax(),
+                settings,
                 ticker);
     }
 

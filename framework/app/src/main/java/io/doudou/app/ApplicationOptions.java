@@ -1,6 +1,7 @@
 package io.doudou.app;
 
 import io.doudou.api.Api;
+import io.doudou.http.client.Discovery;
 import io.doudou.option.Option;
 
 import java.util.Arrays;
@@ -66,7 +67,7 @@ public final class ApplicationOptions {
      * {@code micro}: this program joins a gossip cluster, unless {@link #REGISTRY} names another
      * registry. Anything else, such as {@code mono}: it does not.
      */
-    public static final Option<String> MODE = Option.text("GDD_MODE", "");
+    public static final Option<String> MODE = Discovery.MODE;
 
     /**
      * Where services register and find each other: {@code memory} (within this process), {@code
@@ -75,8 +76,7 @@ public final class ApplicationOptions {
      * by commas, are used side by side, so that a fleet can move from one to another. Empty: as
      * {@link #MODE} says.
      */
-    public static final Option<String> REGISTRY =
-            Option.text("GDD_REGISTRY", "").orKey("MICRO_REGISTRY");
+    public static final Option<String> REGISTRY = Discovery.REGISTRY;
 
     /**
      * Delivers events between services: {@code memory}, within this process; {@code http}, from
@@ -91,8 +91,7 @@ public final class ApplicationOptions {
      * websocket} for methods with streams; or a plugin such as {@code nats} or {@code rabbitmq}.
      * HTTP is served in any case. Methods with files are called over {@code http} only.
      */
-    public static final Option<String> TRANSPORT =
-            Option.text("GDD_TRANSPORT", "http").orKey("MICRO_TRANSPORT");
+    public static final Option<String> TRANSPORT = Discovery.TRANSPORT;
 
     /**
      * The protocols that the port accepts besides HTTP with JSON: {@code all}, a list such as

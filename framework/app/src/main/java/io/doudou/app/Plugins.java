@@ -9,6 +9,7 @@ import io.doudou.http.ClientOptions;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Tracing;
 import io.doudou.http.client.CallProtocols;
+import io.doudou.http.client.Discovery;
 import io.doudou.http.loop.Engine;
 import io.doudou.http.loop.RetiredOptions;
 import io.doudou.option.Option;
@@ -128,21 +129,12 @@ record Plugins(
 
     /** Opens the registry, or a composite if the setting names several. */
     Registry registry(Settings settings) {
-        var opened = new ArrayList<Registry>();
-        try {
-            for (var name : registryName(settings).split(",", -1)) {
-                opened.add(registry(name.strip(), settings));
-            }
-            return Registry.merged(opened);
-        } catch (RuntimeException failure) {
-            opened.forEach(Registry::close);
-            throw failure;
-        }
+        return Discovery.open(settings, name -> registry(name, settings));
     }
 
     /** Warnings about settings that contradict each other. */
     List<String> warnings(Settings settings) {
-        var registry = registryName(settings);
+        var registry = Discovery.registryName(settings);
         return !isMicro(settings) || List.of(registry.split("\\s*,\\s*")).contains(GOSSIP)
                 ? List.of()
                 : List.of(
@@ -159,15 +151,7 @@ record Plugins(
 
     /** Whether the registry announces this program to other processes. */
     static boolean hasSharedRegistry(Settings settings) {
-        return !registryName(settings).equals(MEMORY);
-    }
-
-    private static String registryName(Settings settings) {
-        var configured = settings.get(ApplicationOptions.REGISTRY);
-        if (!configured.isEmpty()) {
-            return configured;
-        }
-        return isMicro(settings) ? GOSSIP : MEMORY;
+        return !Discovery.registryName(settings).equals(MEMORY);
     }
 
     private Registry registry(String name, Settings settings) {

@@ -105,7 +105,7 @@ record ChoiceStep(BreakerStep next) {
                         .formatted(service, Registry.addressKey(service))
                 : ("none of the known nodes of %s (%s) can be chosen: compare their versions and"
                        + " labels with the selection of this client, and look for a warning that a"
-                       + " node is left out")
+                       + " node is left out; a node with another protocol needs its plugin")
                         .formatted(service, known);
     }
 }

@@ -57,6 +57,7 @@ public final class Clients implements AutoCloseable {
 
     private final Settings settings;
     private final Registry registry;
+    private final Function<String, Optional<String>> addresses;
     private final CallProtocols protocols;
     private final Codecs codecs;
     private final String defaultCodec;
@@ -86,7 +87,31 @@ public final class Clients implements AutoCloseable {
             Codecs codecs,
             RandomGenerator random,
             Ticker ticker) {
+        this(
+                settings,
+                engine,
+                registry,
+                service -> fixedAddresses(service, settings),
+                protocols,
+                codecs,
+                random,
+                ticker);
+    }
+
+    /**
+     * @param addresses those of a service that is not looked up in the registry
+     */
+    public Clients(
+            Settings settings,
+            Engine engine,
+            Registry registry,
+            Function<String, Optional<String>> addresses,
+            CallProtocols protocols,
+            Codecs codecs,
+            RandomGenerator random,
+            Ticker ticker) {
         this.settings = settings;
+        this.addresses = addresses;
         this.registry = registry;
         this.protocols = protocols;
         this.codecs = codecs;
@@ -221,8 +246,9 @@ public final class Clients implements AutoCloseable {
 
     private BalancedClient open(String service, Selection selection) {
         var peers =
-                fixedAddresses(service, settings)
-                        .map(addresses -> Registry.fixed(Map.of(service, addresses)))
+                addresses
+                        .apply(service)
+                        .map(fixed -> Registry.fixed(Map.of(service, fixed)))
                         .orElse(registry);
         return balanced(
                 new Peers(service, peers, selection, node -> peer(service, node), workers, ticker),
@@ -310,7 +336,7 @@ public final class Clients implements AutoCloseable {
      * are in the same network.
      */
     private NodeAddress withProxy(String service, NodeAddress address) {
-        return fixedAddresses(service, settings).isPresent() ? proxies.withProxy(address) : address;
+        return addresses.apply(service).isPresent() ? proxies.withProxy(address) : address;
     }
 
     private Selector selector() {

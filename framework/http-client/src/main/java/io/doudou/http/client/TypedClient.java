@@ -3,6 +3,7 @@ package io.doudou.http.client;
 import io.doudou.call.CallScope;
 import io.doudou.codec.JsonCodec;
 import io.doudou.http.Call;
+import io.doudou.http.ClientOptions;
 import io.doudou.http.ErrorForm;
 import io.doudou.http.Expected;
 import io.doudou.http.ItemBody;
@@ -14,6 +15,7 @@ import io.doudou.http.socket.TimeLimit;
 import io.doudou.http.text.RemoteScope;
 import io.doudou.http.wire.ScopeHeaders;
 import io.doudou.option.Durations;
+import io.doudou.option.Settings;
 import io.doudou.service.Download;
 import io.doudou.service.Reply;
 import io.doudou.stream.Source;
@@ -78,6 +80,17 @@ public final class TypedClient implements ServiceClient {
         this.timeoutMessage = "no response within " + Durations.format(timeout);
         this.gzip = gzip;
         this.ticker = ticker;
+    }
+
+    /** Creates a client with the limits of these settings. */
+    public static TypedClient of(
+            Function<String, Client> servers, Settings settings, Ticker ticker) {
+        return new TypedClient(
+                servers,
+                settings.get(ClientOptions.TIMEOUT),
+                settings.get(ClientOptions.GZIP),
+                Clients.limits(settings).responseBytesMax(),
+                ticker);
     }
 
     @Override

@@ -12,7 +12,7 @@
   <dependencies>
     <dependency>
       <groupId>io.doudou</groupId>
-      <artifactId>doudou-http</artifactId>
+      <artifactId>doudou-http-client</artifactId>
     </dependency>
     <dependency>
       <groupId>jakarta.validation</groupId>
