@@ -71,6 +71,17 @@ final class Announcement {
         }
     }
 
+    /** Registers with the mark that makes callers avoid this node; {@link #register} removes it. */
+    void registerAsNotServing() {
+        for (var service : services) {
+            var node = service.nodes().getFirst();
+            var metadata = new TreeMap<>(node.metadata());
+            metadata.put("doudou-serving", "false");
+            registry.register(
+                    service.withNodes(List.of(new Node(node.id(), node.address(), metadata))));
+        }
+    }
+
     String address() {
         return address;
     }

@@ -61,12 +61,13 @@ public final class Application implements AutoCloseable, ServiceClients {
     private final Connections connections;
     private final CallCredentials credentials;
     private final Observers observers;
-    private final Lifecycle lifecycle = new Lifecycle();
+    private final Lifecycle lifecycle;
     private final Host host;
     private final ProgramResources resources;
     private final ScheduledJobs jobs;
     private final AccessControl access;
     private final Server server;
+    private final Readiness readiness;
     private final Registration registration;
     private final Subscriptions subscriptions;
     private final List<Routes> services = new ArrayList<>();
@@ -98,6 +99,7 @@ public final class Application implements AutoCloseable, ServiceClients {
                         : Connections.onBackbone(
                                 backbone, settings, plugins, protocols, random, ticker);
         observers.tracing().ifPresent(connections.clients().filters()::trace);
+        this.lifecycle = new Lifecycle(connections.registry());
         this.host = Host.current(launch);
         this.resources = new ProgramResources(connections);
         this.access = new AccessControl(options, credentials, launch);
@@ -107,7 +109,8 @@ public final class Application implements AutoCloseable, ServiceClients {
                         credentials,
                         ticker);
         this.subscriptions = new Subscriptions(connections, this::broker);
-        this.registration = new Registration(server, connections, lifecycle, random);
+        this.readiness = new Readiness(lifecycle, resources, subscriptions);
+        this.registration = new Registration(server, connections, lifecycle, readiness, random);
         this.jobs = new ScheduledJobs(registration, random);
         lifecycle.add(
                 host,
@@ -130,6 +133,7 @@ public final class Application implements AutoCloseable, ServiceClients {
                 connections,
                 resources,
                 registration,
+                readiness,
                 subscriptions,
                 observers,
                 launch,
@@ -323,7 +327,8 @@ public final class Application implements AutoCloseable, ServiceClients {
 
     /**
      * Adds a health check, before the start. With {@code doudou-management}, {@code /health} shows
-     * its result, and {@code /health/ready} returns 503 while it fails, unless it is optional.
+     * its result, and {@code /health/ready} returns 503 and callers avoid this node while it fails,
+     * unless it is optional.
      *
      * @throws IllegalArgumentException if a check of that name exists
      */

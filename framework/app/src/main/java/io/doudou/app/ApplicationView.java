@@ -31,6 +31,7 @@ record ApplicationView(
         Connections connections,
         ProgramResources resources,
         Registration registration,
+        Readiness readiness,
         Subscriptions subscribed,
         Observers observers,
         Launch launch,
@@ -70,6 +71,26 @@ record ApplicationView(
     @Override
     public LifecycleState state() {
         return lifecycle.state();
+    }
+
+    @Override
+    public Optional<String> whyNotReady() {
+        return lifecycle.whyNotReady();
+    }
+
+    @Override
+    public boolean isStopping() {
+        return lifecycle.isStopping();
+    }
+
+    @Override
+    public boolean drain(boolean isDrained) {
+        return readiness.drain(isDrained);
+    }
+
+    @Override
+    public void follow(Surface.CriticalChecks checks) {
+        readiness.follow(checks);
     }
 
     @Override

@@ -140,6 +140,11 @@ final class KeptRegistry implements AutoCloseable {
         }
 
         @Override
+        public Optional<String> rejection() {
+            return registry.rejection();
+        }
+
+        @Override
         public List<WorkerStatus> workers() {
             return registry.workers();
         }

@@ -6,10 +6,12 @@ import io.doudou.figure.Metric;
 import io.doudou.health.LifecycleState;
 import io.doudou.http.HttpOptions;
 import io.doudou.process.StopStep;
+import io.doudou.registry.Registry;
 import io.doudou.task.WorkerStatus;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -20,9 +22,17 @@ import java.util.concurrent.atomic.AtomicReference;
 final class Lifecycle {
 
     private final List<Feature> features = new CopyOnWriteArrayList<>();
-    private final AtomicReference<LifecycleState> state =
+    private final Registry registry;
+
+    /** How far start and stop have come; it never goes back. */
+    private final AtomicReference<LifecycleState> progress =
             new AtomicReference<>(LifecycleState.STARTING);
-    private volatile boolean isStopping;
+
+    private volatile boolean isDrained;
+
+    Lifecycle(Registry registry) {
+        this.registry = registry;
+    }
 
     void add(Feature... inOrder) {
         features.addAll(List.of(inOrder));
@@ -40,7 +50,7 @@ final class Lifecycle {
         for (var feature : features) {
             feature.start(plan);
         }
-        state.compareAndSet(LifecycleState.STARTING, LifecycleState.READY);
+        progress.compareAndSet(LifecycleState.STARTING, LifecycleState.READY);
         for (var feature : features) {
             feature.ready(plan);
         }
@@ -54,8 +64,7 @@ final class Lifecycle {
 
     /** Stops all features. A step that fails is logged, and the others follow. */
     void stop(ServerPlan plan) {
-        isStopping = true;
-        state.set(LifecycleState.DRAINING);
+        progress.set(LifecycleState.DRAINING);
         for (var feature : features) {
             StopStep.run(failure(feature), () -> feature.retire(plan));
         }
@@ -65,7 +74,7 @@ final class Lifecycle {
             var grace = Duration.ofNanos(Math.max(0, endNanos - ticker.nanos()));
             StopStep.run(failure(feature), () -> feature.stop(grace));
         }
-        state.set(LifecycleState.STOPPED);
+        progress.set(LifecycleState.STOPPED);
     }
 
     private static String failure(Feature feature) {
@@ -73,7 +82,28 @@ final class Lifecycle {
     }
 
     LifecycleState state() {
-        return state.get();
+        var reached = progress.get();
+        if (reached != LifecycleState.READY) {
+            return reached;
+        }
+        if (registry.rejection().isPresent()) {
+            return LifecycleState.STARTING;
+        }
+        return isDrained ? LifecycleState.DRAINING : LifecycleState.READY;
+    }
+
+    /** Explains the state to an operator; empty when it is ready. */
+    Optional<String> whyNotReady() {
+        return switch (state()) {
+            case STARTING -> Optional.of(registry.rejection().orElse("it is starting"));
+            case READY -> Optional.empty();
+            case DRAINING, STOPPED ->
+                    Optional.of(isStopping() ? "it is stopping" : "an operator has drained it");
+        };
+    }
+
+    void drain(boolean drained) {
+        isDrained = drained;
     }
 
     boolean isReady() {
@@ -82,7 +112,7 @@ final class Lifecycle {
 
     /** Whether the stop has begun. */
     boolean isStopping() {
-        return isStopping;
+        return progress.get().compareTo(LifecycleState.DRAINING) >= 0;
     }
 
     List<Metric> metrics() {

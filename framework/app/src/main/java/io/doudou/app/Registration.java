@@ -4,6 +4,7 @@ import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
 import io.doudou.process.StopStep;
 import io.doudou.registry.Service;
+import io.doudou.task.WorkerStatus;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,15 +17,21 @@ final class Registration implements Feature {
     private final Server server;
     private final Connections connections;
     private final Lifecycle lifecycle;
+    private final Readiness readiness;
     private final RandomGenerator random;
 
     private volatile @Nullable Announcement announcement;
 
     Registration(
-            Server server, Connections connections, Lifecycle lifecycle, RandomGenerator random) {
+            Server server,
+            Connections connections,
+            Lifecycle lifecycle,
+            Readiness readiness,
+            RandomGenerator random) {
         this.server = server;
         this.connections = connections;
         this.lifecycle = lifecycle;
+        this.readiness = readiness;
         this.random = random;
     }
 
@@ -37,15 +44,35 @@ final class Registration implements Feature {
         announcement =
                 new Announcement(
                         settings, connections.registry(), services, open.address(), random);
-        announcement.register();
+        if (hasCallers(plan)) {
+            readiness.register(announcement);
+        } else {
+            announcement.register();
+        }
         var isOverHttp = open.arrivals().isEmpty() && !connections.isShared();
-        if (isOverHttp && isShared(plan) && !services.isEmpty()) {
+        if (isOverHttp && hasCallers(plan)) {
             AddressCheck.begin(
                     settings,
                     plan.network().ticker(),
                     announcement.address(),
                     () -> !lifecycle.isStopping());
         }
+    }
+
+    @Override
+    public void ready(ServerPlan plan) {
+        if (hasCallers(plan)) {
+            readiness.begin();
+        }
+    }
+
+    private boolean hasCallers(ServerPlan plan) {
+        return isShared(plan) && !plan.services().isEmpty();
+    }
+
+    @Override
+    public List<WorkerStatus> workerStatuses() {
+        return readiness.workers();
     }
 
     /** Whether other applications see the registry. */
@@ -62,6 +89,7 @@ final class Registration implements Feature {
     @Override
     public void retire(ServerPlan plan) throws InterruptedException {
         if (announcement != null) {
+            readiness.end();
             StopStep.run("cannot deregister from the registry", announcement::deregister);
             server.keepServing(plan.stopDelay());
         }

@@ -67,6 +67,8 @@ class LifecycleOrderTest {
                 .containsExactly(
                         "registry.register, port open",
                         "broker.subscribe, port open",
+                        // Only now does the node announce that it serves.
+                        "registry.register, port open",
                         "job runs, port open",
                         "first action, port open",
                         "second action, port open",

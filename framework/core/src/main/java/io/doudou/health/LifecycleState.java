@@ -7,11 +7,11 @@ import io.doudou.api.Experimental;
 @Api
 @Experimental
 public enum LifecycleState {
-    /** It has not registered its services and opened its subscriptions yet. */
+    /** It has yet to join its cluster, register its services or open its subscriptions. */
     STARTING,
     /** It wants calls, unless a critical check fails. */
     READY,
-    /** It still serves the requests that arrive, but callers should choose other nodes. */
+    /** It is stopping, or an operator has drained it. It serves requests, but callers avoid it. */
     DRAINING,
     /** All its parts are closed. */
     STOPPED

@@ -168,6 +168,13 @@ final class MergedRegistry implements Registry {
     }
 
     @Override
+    public Optional<String> rejection() {
+        return parts.stream().allMatch(part -> part.rejection().isPresent())
+                ? parts.getFirst().rejection()
+                : Optional.empty();
+    }
+
+    @Override
     public List<WorkerStatus> workers() {
         var all = new ArrayList<>(workers.statuses());
         parts.forEach(part -> all.addAll(part.workers()));

@@ -1,6 +1,7 @@
 package io.doudou.registry;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.option.Settings;
 import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
@@ -75,6 +76,15 @@ public interface Registry extends AutoCloseable {
      * operator set an address for the HTTP server. Empty when the registry knows none.
      */
     default Optional<String> host() {
+        return Optional.empty();
+    }
+
+    /**
+     * The reason why the other nodes do not let this process join them, such as a wrong key. The
+     * application is not ready meanwhile. An outage is no rejection. Never blocks.
+     */
+    @Experimental
+    default Optional<String> rejection() {
         return Optional.empty();
     }
 

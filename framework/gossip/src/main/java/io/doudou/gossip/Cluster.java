@@ -1,6 +1,7 @@
 package io.doudou.gossip;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.gossip.wire.Bytes;
 import io.doudou.gossip.wire.KeyRing;
 import io.doudou.option.Settings;
@@ -119,6 +120,21 @@ public final class Cluster implements AutoCloseable {
         return await(driver.seedJoiner().tried(), timeout).orElse(false);
     }
 
+    /**
+     * The reason why this member is alone although a seed accepts its connections. Never blocks.
+     */
+    @Experimental
+    public Optional<String> rejection() {
+        return driver.seedJoiner()
+                .rejection()
+                .filter(_ -> !config.seeds().isEmpty() && !hasOthers());
+    }
+
+    private boolean hasOthers() {
+        return members().stream()
+                .anyMatch(one -> one.isPresent() && !one.name().equals(driver.name()));
+    }
+
     /** Waits until a join succeeded; returns false on timeout. */
     public boolean awaitJoined(Duration timeout) {
         return await(driver.seedJoiner().joined(), timeout).orElse(false);
@@ -186,9 +202,7 @@ public final class Cluster implements AutoCloseable {
             return;
         }
         hasLeft = true;
-        var others =
-                members().stream()
-                        .anyMatch(one -> one.isPresent() && !one.name().equals(driver.name()));
+        var others = hasOthers();
         act(driver::leave);
         if (others) {
             await(driver.leaveSpread(), config.leaveTimeout());

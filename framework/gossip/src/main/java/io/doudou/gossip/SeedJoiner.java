@@ -12,8 +12,11 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 
@@ -48,6 +51,12 @@ final class SeedJoiner {
     /** The last known addresses of the seeds. */
     private Set<InetSocketAddress> latest = Set.of();
 
+    /**
+     * Seeds that are up but have rejected the latest attempt, with the reason. Any thread reads it.
+     */
+    private final Map<InetSocketAddress, String> rejections = new ConcurrentHashMap<>();
+
+    private boolean isSeed;
     private long notBeforeNanos;
 
     /** The member that joins. */
@@ -90,6 +99,11 @@ final class SeedJoiner {
         return tried;
     }
 
+    /** The reason why a seed rejects a member that has never joined. Thread-safe. */
+    Optional<String> rejection() {
+        return joined.isDone() ? Optional.empty() : rejections.values().stream().findAny();
+    }
+
     /** Called when a member was joined and is visible to other threads. */
     void succeeded() {
         if (joined.complete(true)) {
@@ -107,6 +121,8 @@ final class SeedJoiner {
     void resolved(SeedRounds.Found seeds) {
         var addresses = seeds.others();
         latest = addresses;
+        isSeed = seeds.includesSelf();
+        rejections.keySet().retainAll(addresses);
         // The first member of a cluster may be its only seed.
         if (addresses.isEmpty() && !seeds.includesSelf() && joiningMember.isAlone()) {
             log.warnOnce("seeds", "no seed (GDD_MEM_SEED) resolves to an address; retrying");
@@ -144,7 +160,21 @@ final class SeedJoiner {
 
     private void noResponse(InetSocketAddress seed, StreamFailure why) {
         log.warnOnce("seed " + seed + why, LogMessages.noResponse(seed, why));
+        if (why == StreamFailure.CLOSED || why == StreamFailure.MALFORMED) {
+            rejected(seed, LogMessages.noResponse(seed, why));
+        } else {
+            rejections.remove(seed);
+        }
         failed(seed);
+    }
+
+    /**
+     * A seed that has started alone has founded the cluster: a later one with another key is wrong.
+     */
+    private void rejected(InetSocketAddress seed, String reason) {
+        if (latest.contains(seed) && !(isSeed && tried.isDone())) {
+            rejections.put(seed, reason);
+        }
     }
 
     /**
@@ -185,6 +215,11 @@ final class SeedJoiner {
             }
             case PushPull exchange -> {
                 foreign.add(seed);
+                rejected(
+                        seed,
+                        "seed "
+                                + LogMessages.text(seed)
+                                + " has another dialect (GDD_MEM_DIALECT)");
                 failed(seed);
             }
             case ErrorReply error -> warnAndFail(seed, "refuses: " + error.text());
@@ -193,7 +228,9 @@ final class SeedJoiner {
     }
 
     private void warnAndFail(InetSocketAddress seed, String reason) {
-        log.warnOnce("seed " + seed, "seed " + LogMessages.text(seed) + " " + reason);
+        var message = "seed " + LogMessages.text(seed) + " " + reason;
+        log.warnOnce("seed " + seed, message);
+        rejected(seed, message);
         failed(seed);
     }
 }

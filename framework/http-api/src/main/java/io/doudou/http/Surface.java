@@ -75,6 +75,15 @@ public interface Surface {
      */
     record Subscribed(Subscription subscription, Optional<String> queue, boolean isShared) {}
 
+    /** Runs the critical health checks of an application. */
+    @Experimental
+    @FunctionalInterface
+    interface CriticalChecks {
+
+        /** The names of those that fail; returns within a second. */
+        List<String> failing() throws InterruptedException;
+    }
+
     /** The view of the application that a management extension gets. */
     interface Mounted {
 
@@ -103,6 +112,32 @@ public interface Surface {
         default LifecycleState state() {
             return ready() ? LifecycleState.READY : LifecycleState.DRAINING;
         }
+
+        /** Explains the state to an operator; empty when it is ready. */
+        @Experimental
+        default Optional<String> whyNotReady() {
+            return Optional.empty();
+        }
+
+        /** Whether the stop has begun, which an operator's drain does not imply. */
+        @Experimental
+        default boolean isStopping() {
+            return !ready();
+        }
+
+        /**
+         * Drains the node without stopping it, or ends that.
+         *
+         * @return false if the registry could not be told yet
+         */
+        @Experimental
+        default boolean drain(boolean isDrained) {
+            throw new UnsupportedOperationException("this application cannot be drained");
+        }
+
+        /** Makes the node's entry in the registry follow these checks. Called while mounting. */
+        @Experimental
+        default void follow(CriticalChecks checks) {}
 
         /** The recorder of the console; empty if nothing is recorded. */
         @Experimental

@@ -11,7 +11,7 @@ import java.util.List;
  * Runs the health checks of an application in parallel. Each check runs at most once at a time, and
  * concurrent requests share its result. Thread-safe.
  */
-final class Checks {
+final class Checks implements Surface.CriticalChecks {
 
     /**
      * How long a readiness probe waits. Kubernetes by default waits for a second, and without a
@@ -38,6 +38,14 @@ final class Checks {
             results.add(run.await());
         }
         return results;
+    }
+
+    @Override
+    public List<String> failing() throws InterruptedException {
+        return critical().stream()
+                .filter(CheckResult::isFatal)
+                .map(result -> result.check().name())
+                .toList();
     }
 
     /**

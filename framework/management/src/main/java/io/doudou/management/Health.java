@@ -9,6 +9,7 @@ import io.doudou.time.Ticker;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Function;
 
 /**
@@ -26,6 +27,7 @@ final class Health {
     Health(Surface.Mounted application, Ticker ticker) {
         this.application = application;
         this.checks = new Checks(application, ticker);
+        application.follow(checks);
     }
 
     /** The liveness probe: 200 while the process can respond. Runs no check. */
@@ -41,7 +43,7 @@ final class Health {
         return respond(
                 application.ready()
                         ? report(checks.critical(), CheckResult::summary, Json.object())
-                        : stopping());
+                        : notReady());
     }
 
     /**
@@ -56,7 +58,19 @@ final class Health {
     Json detailed() throws InterruptedException {
         return application.ready()
                 ? report(checks.run(), CheckResult::full, details())
-                : stopping();
+                : notReady().putAll(state());
+    }
+
+    /** Drains the node, or ends that. The status is 202 while the registry has yet to be told. */
+    Response drain(boolean isDrained) {
+        var isAnnounced = application.drain(isDrained);
+        return JsonResponse.of(isAnnounced ? 200 : 202, state());
+    }
+
+    private Json.Members state() {
+        return Json.object()
+                .put("state", application.state().name().toLowerCase(Locale.ROOT))
+                .putIfNotEmpty("reason", application.whyNotReady().orElse(""));
     }
 
     private Json.Members details() {
@@ -94,8 +108,8 @@ final class Health {
         return JsonResponse.of(report.at("status").text().equals(DOWN) ? 503 : 200, report);
     }
 
-    /** The report of a node that is starting or stopping, and should get no requests. */
-    private static Json stopping() {
+    /** The report of a node that is starting or draining, and should get no requests. */
+    private static Json.Members notReady() {
         return Json.object().put("status", DOWN);
     }
 

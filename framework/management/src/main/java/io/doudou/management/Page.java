@@ -18,6 +18,8 @@ enum Page {
     CONFIG_JSON("GetConfigJson", "GET", "/config.json"),
     LOG_LEVEL("GetLogLevel", "GET", "/log-level"),
     CHANGE_LOG_LEVEL("PutLogLevel", "PUT", "/log-level"),
+    DRAIN("Drain", "PUT", "/drain"),
+    UNDRAIN("Undrain", "DELETE", "/drain"),
     QUEUES("GetQueues", "GET", "/queues"),
     FORGET_QUEUE("ForgetQueue", "DELETE", "/queues"),
     DEAD_LETTERS("GetDeadLetters", "GET", "/dead-letters"),

@@ -21,6 +21,7 @@ import java.util.Optional;
 final class PageHandlers {
 
     private final Surface.Mounted application;
+    private final Health health;
     private final Documents documents;
     private final Prometheus prometheus;
     private final RegistryPage registry;
@@ -33,6 +34,7 @@ final class PageHandlers {
             Surface.Mounted application, RequestMetrics metrics, Health health, Ticker ticker) {
         var registryView = application.roster();
         this.application = application;
+        this.health = health;
         this.documents = new Documents(application);
         this.prometheus =
                 new Prometheus(
@@ -41,7 +43,7 @@ final class PageHandlers {
                         registryView,
                         application::workers,
                         () -> List.copyOf(application.figures()));
-        this.registry = new RegistryPage(registryView, application::ready, ticker);
+        this.registry = new RegistryPage(registryView, () -> !application.isStopping(), ticker);
         this.events = new EventsPage(application);
         this.logLevels = application.logLevels().map(LogLevelPage::new);
         this.access = new ConsoleAccess(ManagementOptions.ofConsole(application.settings()));
@@ -74,6 +76,7 @@ final class PageHandlers {
             case CONFIG_JSON -> new ConfigPage(application)::json;
             case LOG_LEVEL -> request -> logLevels.orElseThrow().show(request);
             case CHANGE_LOG_LEVEL -> this::changeLogLevel;
+            case DRAIN, UNDRAIN -> request -> drain(request, page == Page.DRAIN);
             case QUEUES -> _ -> JsonResponse.of(200, events.queues());
             case FORGET_QUEUE -> ofDeadLetters(events::forget);
             case DEAD_LETTERS -> ofDeadLetters(events::deadLetters);
@@ -99,6 +102,11 @@ final class PageHandlers {
     private Response changeLogLevel(Request request) {
         access.requireTrusted(request);
         return logLevels.orElseThrow().change(request);
+    }
+
+    private Response drain(Request request, boolean isDrained) {
+        access.requireTrusted(request);
+        return health.drain(isDrained);
     }
 
     /** Dead letters hold users' data. */

@@ -191,6 +191,22 @@ public abstract class RegistryContract {
     }
 
     @TestFactory
+    Stream<DynamicTest> aWatchSeesTheMetadataOfANodeChange() {
+        return ifCarried(
+                Part.NODE_METADATA,
+                () -> {
+                    var serving = new Node("a", ADDRESS, Map.of());
+                    var drained = new Node("a", ADDRESS, Map.of("doudou-serving", "false"));
+                    try (var watch = registry.watch("usersvc")) {
+                        for (var node : List.of(drained, serving, drained)) {
+                            publish(users(node));
+                            seen(watch, found -> nodes(found).equals(List.of(node)));
+                        }
+                    }
+                });
+    }
+
+    @TestFactory
     Stream<DynamicTest> anAddressMayBeAHostAndAPort() {
         return ifCarried(
                 Part.NODE_METADATA,

@@ -172,6 +172,12 @@ public final class GossipRegistry implements Registry {
     }
 
     @Override
+    public Optional<String> rejection() {
+        var current = joined;
+        return current == null ? Optional.empty() : current.cluster().rejection();
+    }
+
+    @Override
     public List<WorkerStatus> workers() {
         var current = joined;
         var all = new ArrayList<>(workers.statuses());

@@ -58,7 +58,7 @@ public final class ServedRoutes implements Served {
      *
      * @param protocol its name in settings
      * @param services the services under their names in the registry
-     * @param isReady whether the program has started and is not stopping
+     * @param isReady whether the program has started and is not draining
      */
     public ServedRoutes(
             String protocol,

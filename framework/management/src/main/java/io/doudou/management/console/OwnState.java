@@ -13,6 +13,7 @@ import io.doudou.time.Ticker;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -70,6 +71,9 @@ final class OwnState {
         var _ = queues.refresh();
         var report = health.get(waitMax);
         json.put("health", healthWord(report));
+        if (!application.ready()) {
+            json.put("message", application.state().name().toLowerCase(Locale.ROOT));
+        }
         json.put("checks", rows(report, "checks", isTrusted));
         json.put("workers", rows(report, "workers", isTrusted));
         json.put("queues", rows(queues.get(waitMax), "queues", isTrusted));

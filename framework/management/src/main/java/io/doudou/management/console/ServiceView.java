@@ -89,6 +89,7 @@ final class ServiceView {
         json.putAll(
                 Untrusted.copy(
                         content,
+                        "message",
                         "uptimeSeconds",
                         "processors",
                         "heapBytes",
