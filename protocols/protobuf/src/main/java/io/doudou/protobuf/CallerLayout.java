@@ -14,11 +14,6 @@ import java.util.Optional;
 /** The server's side of a {@link LayoutNegotiation}. */
 public final class CallerLayout {
 
-    /** Asks the caller to repeat the call with a description. The method has not run. */
-    static final String UNKNOWN = "layout.unknown";
-
-    private static final String INCOMPATIBLE = "layout.incompatible";
-
     private CallerLayout() {}
 
     /**
@@ -39,7 +34,7 @@ public final class CallerLayout {
         if (isRepeatable && !Layout.isDescribed(stated)) {
             throw new Fault(
                     412,
-                    UNKNOWN,
+                    "layout.unknown",
                     "The caller has another version of the messages, and must describe it.");
         }
         try {
@@ -54,8 +49,13 @@ public final class CallerLayout {
         return !stated(headers, target).isEmpty();
     }
 
+    /** Whether the caller is to repeat the call with a description. The method has not run. */
+    static boolean asksForDescription(Fault fault) {
+        return fault.code().equals("layout.unknown");
+    }
+
     static Fault incompatible(String target, @Nullable String reason) {
-        return new Fault(412, INCOMPATIBLE, target + " was not called: " + reason + ".");
+        return new Fault(412, "layout.incompatible", target + " was not called: " + reason + ".");
     }
 
     /** Programs in Go pass on the headers of their own callers, so the header names its call. */

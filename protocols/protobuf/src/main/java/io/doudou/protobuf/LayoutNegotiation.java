@@ -112,7 +112,7 @@ public final class LayoutNegotiation {
 
         private static boolean asksForDescription(Outcome outcome) {
             return outcome instanceof Outcome.Failed failed
-                    && failed.fault().code().equals(CallerLayout.UNKNOWN);
+                    && CallerLayout.asksForDescription(failed.fault());
         }
     }
 }

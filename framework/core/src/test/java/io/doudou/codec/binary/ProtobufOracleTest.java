@@ -35,7 +35,7 @@ class ProtobufOracleTest {
 
     /**
      * Input that this codec refuses on purpose and Google's library reads: numbers that JSON cannot
-     * express, and numbers and tags whose upper bits that library drops, while Go's refuses them.
+     * express, and numbers and tags whose upper bits that library drops.
      */
     private static final List<String> STRICTER =
             List.of(
