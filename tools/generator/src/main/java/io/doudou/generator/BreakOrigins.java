@@ -1,12 +1,12 @@
 package io.doudou.generator;
 
 import io.doudou.contract.Location;
-import io.doudou.generator.contract.SectionReader.Described;
 import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Origin;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.read.ElementOrigin;
 import io.doudou.generator.read.SourceFiles;
+import io.doudou.generator.shape.SectionReader.Described;
 
 import java.util.HashMap;
 import java.util.Map;

@@ -4,9 +4,9 @@ import io.doudou.contract.Comparison;
 import io.doudou.contract.Contract;
 import io.doudou.contract.FieldNumbers;
 import io.doudou.contract.Section;
-import io.doudou.generator.contract.SectionReader.Described;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.shape.SectionNumbers;
+import io.doudou.generator.shape.SectionReader.Described;
 import io.doudou.generator.shape.Shapes;
 
 import java.io.IOException;

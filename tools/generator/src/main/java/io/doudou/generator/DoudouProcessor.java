@@ -1,7 +1,6 @@
 package io.doudou.generator;
 
 import io.doudou.generator.check.Checks;
-import io.doudou.generator.contract.SectionReader;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
@@ -11,6 +10,7 @@ import io.doudou.generator.read.ModelReader;
 import io.doudou.generator.read.ServiceReader;
 import io.doudou.generator.read.TableReader;
 import io.doudou.generator.read.TopicsReader;
+import io.doudou.generator.shape.SectionReader;
 import io.doudou.generator.shape.Shapes;
 import io.doudou.generator.shape.ShapesReader;
 import io.doudou.generator.write.EndpointsWriter;

@@ -25,7 +25,7 @@ class ContractTest {
 
     private static final String IMPORTS =
             "package shop; import io.doudou.service.*; import java.util.*; import"
-                + " jakarta.validation.constraints.*; ";
+                    + " jakarta.validation.constraints.*; ";
 
     private static final String SERVICE =
             """

@@ -45,6 +45,9 @@ final class ShippedProject implements AutoCloseable {
         project.pushBase();
         run(folder, "doudou", "svc", "init", "shop");
         project.listLibraries();
+        project.run("doudou", "svc", "contract");
+        // The first push must still compile, because a benchmark times it.
+        Files.delete(project.home.resolve("service/target/doudou/built"));
         project.run("git", "add", ".");
         project.run("git", "-c", "user.name=a", "-c", "user.email=a@b", "commit", "-qm", "Begin");
         return project;

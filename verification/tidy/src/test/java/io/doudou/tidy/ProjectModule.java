@@ -35,6 +35,7 @@ record ProjectModule(
                             "broker",
                             "call",
                             "codec",
+                            "contract",
                             "fault",
                             "figure",
                             "health",
@@ -54,12 +55,13 @@ record ProjectModule(
 
     static final ProjectModule GOSSIP = onCore("gossip");
 
-    /** The generator knows only the codecs of {@code core}, and its release. */
+    /** The generator knows only the codecs and contracts of {@code core}, and its release. */
     static final ProjectModule GENERATOR =
             alone("generator")
                     .on("protobuf")
                     .with(
                             "io.doudou.codec",
+                            "io.doudou.contract",
                             "io.doudou.release",
                             "com.palantir.javapoet",
                             "com.sun.source");

@@ -3,7 +3,8 @@
  * stable field numbers.
  *
  * <p>{@code ShapesReader} derives them from the model, and {@code NumberLock} restores the saved
- * field numbers. Uses the model only. Begin with {@link io.doudou.generator.shape.Shapes}.
+ * field numbers. {@code SectionReader} describes the model as a contract. Uses the model only.
+ * Begin with {@link io.doudou.generator.shape.Shapes}.
  */
 @NullMarked
 package io.doudou.generator.shape;

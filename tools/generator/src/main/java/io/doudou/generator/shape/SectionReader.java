@@ -1,4 +1,4 @@
-package io.doudou.generator.contract;
+package io.doudou.generator.shape;
 
 import io.doudou.contract.Attribute;
 import io.doudou.contract.Block;
@@ -18,7 +18,6 @@ import io.doudou.generator.model.Topics;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.model.Wire;
-import io.doudou.generator.shape.Procedures;
 
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -1,4 +1,4 @@
-package io.doudou.generator.contract;
+package io.doudou.generator.shape;
 
 import io.doudou.contract.Attribute;
 import io.doudou.generator.model.Hints;
