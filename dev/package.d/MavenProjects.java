@@ -24,6 +24,7 @@ final class MavenProjects {
             List.of(
                     "io.doudou:doudou",
                     "io.doudou:doudou-http",
+                    "io.doudou:doudou-http-client",
                     "io.doudou:doudou-data",
                     "io.doudou:doudou-redis",
                     "io.doudou:doudou-consul",
@@ -35,8 +36,7 @@ final class MavenProjects {
                     "io.doudou:doudou-etcd",
                     "io.doudou:doudou-eureka",
                     "org.slf4j:slf4j-jdk14",
-                    "org.slf4j:slf4j-jdk14:2.0.17",
-"io.doudou:doudou-http-client");
+                    "org.slf4j:slf4j-jdk14:2.0.17");
 
     /** The parent that manages versions as our build does. */
     private static final String OURS = "doudou-reactor";

@@ -7,19 +7,23 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import io.doudou.app.Application;
 import io.doudou.health.Check;
+import io.doudou.http.ClientOptions;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
+import io.doudou.testkit.Certificate;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BrokenBarrierException;
@@ -127,6 +131,26 @@ class HealthTest {
             assertThat(get(application, "/health/ready").statusCode()).isEqualTo(200);
         } finally {
             released.complete(true);
+        }
+    }
+
+    @Test
+    void anHttpCheckHasTheTrustOfItsApplication(@TempDir Path folder) throws Exception {
+        var keys = Certificate.make(folder, "ip:127.0.0.1");
+        var tls =
+                Settings.none()
+                        .with(HttpOptions.TLS_CERTIFICATE, keys.certificate().toString())
+                        .with(HttpOptions.TLS_KEY, keys.key().toString());
+        var trusting = Settings.none().with(ClientOptions.TRUST, keys.certificate().toString());
+        try (var users = Application.onFreePort(tls).serve(ping()).start();
+                var application = Application.onFreePort(trusting)) {
+            application
+                    .check(Check.http("users", URI.create(users.address() + "/user")).within(LONG))
+                    .start();
+            awaitReady(application);
+            assertThat(get(application, "/health").body())
+                    .startsWith("{\"status\":\"up\"")
+                    .contains("users");
         }
     }
 

@@ -58,6 +58,16 @@ class NewProjectTest {
     }
 
     @Test
+    void theApiModuleBringsOnlyTheClient() {
+        assertThat(
+                        shop().get("api/pom.xml")
+                                .lines()
+                                .filter(line -> line.contains(">doudou"))
+                                .map(String::strip))
+                .containsExactly("<artifactId>doudou-http-client</artifactId>");
+    }
+
+    @Test
     void theApiModuleHasTheSecurityAnnotations() {
         var artifact = "<artifactId>jakarta.annotation-api</artifactId>";
 

@@ -41,6 +41,7 @@ record ProjectModule(
                             "health",
                             "job",
                             "option",
+                            "outgoing",
                             "plugin",
                             "protocol",
                             "registry",
@@ -120,7 +121,7 @@ record ProjectModule(
                             .on("http-api", "http-engine", "http-syntax", "logging")
                             .with(NETTY, "com.aayushatharva.brotli4j"),
                     onCore("http-client")
-                            .owning("http.client", "http.retry", "http.socket")
+                            .owning("client", "http.client", "http.retry", "http.socket")
                             .on("http-api", "http-engine", "http-syntax")
                             .with(NETTY),
                     onCore("http-broker")

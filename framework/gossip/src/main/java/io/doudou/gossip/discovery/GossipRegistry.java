@@ -390,7 +390,10 @@ public final class GossipRegistry implements Registry {
                 offer.isComplete()
                         ? offer.services()
                         : catalogs.of(peer.member().name(), offer.revision())
-                                .orElse(offer.services());
+                                .orElseGet(
+                                        () ->
+                                                services.withKnownEndpoints(
+                                                        peer.member().name(), offer.services()));
         var isSuspect = peer.member().status() == Status.SUSPECT;
         return decorated(whole.isEmpty() ? List.of(plain(peer)) : whole, meta, isSuspect);
     }

@@ -12,9 +12,9 @@ import java.util.function.UnaryOperator;
  * The services of this member, and the part of them that fits into its metadata. Guarded by its
  * owner.
  *
- * <p>Content is omitted in steps until it fits: first the endpoints, which only web pages and tools
- * read, then the metadata of services, then all services but the first, then everything but
- * go-doudou's eight keys. These must fit: without them the node could not be found.
+ * <p>Content is omitted in steps until it fits: first the endpoints, which are largest, then the
+ * metadata of services, then all services but the first, then everything but go-doudou's eight
+ * keys. These must fit: without them the node could not be found.
  */
 final class LocalOffer {
 

@@ -71,6 +71,30 @@ final class MemberServices {
         return byMember.getOrDefault(member, List.of());
     }
 
+    /**
+     * Gives shortened services the endpoints that their nodes had before, until the member's new
+     * catalog arrives. Otherwise callers would forget its methods each time that it changes its
+     * metadata.
+     */
+    List<Service> withKnownEndpoints(String member, List<Service> shortened) {
+        return shortened.stream().map(each -> withEndpointsOf(of(member), each)).toList();
+    }
+
+    private static Service withEndpointsOf(List<Service> before, Service now) {
+        return before.stream()
+                .filter(each -> keys(List.of(each)).equals(keys(List.of(now))))
+                .findFirst()
+                .map(
+                        same ->
+                                new Service(
+                                        now.name(),
+                                        now.version(),
+                                        now.metadata(),
+                                        same.endpoints(),
+                                        now.nodes()))
+                .orElse(now);
+    }
+
     /** The address of a member's services; empty when it has none. */
     Optional<String> address(String member) {
         return Offer.address(byMember.getOrDefault(member, List.of()));

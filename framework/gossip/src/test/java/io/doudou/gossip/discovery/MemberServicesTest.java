@@ -2,9 +2,11 @@ package io.doudou.gossip.discovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.registry.Endpoint;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
+import io.doudou.registry.Shape;
 import io.doudou.registry.Sighting;
 
 import org.junit.jupiter.api.Test;
@@ -19,6 +21,26 @@ class MemberServicesTest {
 
     private final Registry view = Registry.inMemory();
     private final MemberServices services = new MemberServices(view);
+
+    @Test
+    void aNodeKeepsItsEndpointsWhileItsNewCatalogIsAwaited() {
+        var known = new MemberServices(Registry.inMemory());
+        var endpoints = List.of(new Endpoint("Users.Count", Shape.NONE, Shape.NONE, Map.of()));
+        var whole =
+                new Service(
+                        "users",
+                        "",
+                        Map.of(),
+                        endpoints,
+                        List.of(new Node("1", "http://a", Map.of())));
+        known.replace("a", List.of(whole));
+
+        var drained = List.of(new Node("1", "http://a", Map.of("doudou-serving", "false")));
+        assertThat(known.withKnownEndpoints("a", List.of(Service.of("users", drained))))
+                .containsExactly(whole.withNodes(drained));
+        var restarted = List.of(Service.of("users", List.of(new Node("2", "http://a", Map.of()))));
+        assertThat(known.withKnownEndpoints("a", restarted)).isEqualTo(restarted);
+    }
 
     @Test
     void callersLearnWhetherTheNodesOfAMemberDiedOrLeft() {
