@@ -305,7 +305,6 @@ public final class Application implements AutoCloseable, ServiceClients {
     public Application subscribe(Listeners listeners) {
         checkNotStarted();
         subscriptions.add(listeners);
-        observers.noteListeners(listeners);
         return this;
     }
 

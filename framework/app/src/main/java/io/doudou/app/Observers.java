@@ -2,7 +2,6 @@ package io.doudou.app;
 
 import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
-import io.doudou.broker.Listeners;
 import io.doudou.http.NodeRecorder;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -65,12 +64,6 @@ final class Observers implements Feature {
     void noteClient(String service) {
         if (recorder.isPresent()) {
             recorder.get().noteClient(service);
-        }
-    }
-
-    void noteListeners(Listeners listeners) {
-        if (recorder.isPresent()) {
-            listeners.list().forEach(each -> recorder.get().noteReceiver(each.receiver()));
         }
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  * on to the tracing that exports spans. Thread-safe.
  *
  * <p>The thread that sets up the application tells it what the program declares. Its call stack
- * shows which service a declaration belongs to.
+ * shows which service a client, a publisher or a job belongs to.
  */
 @Internal
 public interface NodeRecorder extends Tracing {
@@ -47,7 +47,7 @@ public interface NodeRecorder extends Tracing {
     /** Notes that the program has a publisher. */
     void notePublisher(String topic);
 
-    /** Notes that the program will subscribe this receiver. */
+    /** Has no effect: the queue of a subscription says which service it belongs to. */
     void noteReceiver(Receiver receiver);
 
     /** Returns a copy of a job whose runs are recorded. */

@@ -58,7 +58,7 @@ final class NodeOptions {
     private static Optional<String> login(CommandContext context, Settings settings) {
         return ManagementClient.login(
                 context.environment().getOrDefault("DOUDOU_TOKEN", ""),
-                settings.text("GDD_MANAGE_USER").orElse(""),
-                settings.text("GDD_MANAGE_PASS").orElse(""));
+                Secrets.of("GDD_MANAGE_USER", settings),
+                Secrets.of("GDD_MANAGE_PASS", settings));
     }
 }

@@ -163,6 +163,11 @@ class EventsTest {
                 folder.resolve(".env"),
                 "GDD_MANAGE_USER=ann\nGDD_MANAGE_PASS=secret\nGDD_PORT=" + port);
         assertThat(CommandRun.succeeding(folder, "events")).contains("billing");
+        Files.writeString(folder.resolve("password"), "secret\n");
+        Files.writeString(
+                folder.resolve(".env"),
+                "GDD_MANAGE_USER=ann\nGDD_MANAGE_PASS_FILE=password\nGDD_PORT=" + port);
+        assertThat(CommandRun.succeeding(folder, "events")).contains("billing");
     }
 
     @Test

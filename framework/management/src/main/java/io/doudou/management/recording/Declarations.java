@@ -1,13 +1,10 @@
 package io.doudou.management.recording;
 
-import io.doudou.broker.Receiver;
-
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -21,10 +18,10 @@ import java.util.Set;
  * to. Thread-safe.
  *
  * <p>Clients, subscriptions and jobs are added to the application, not to a service. With several
- * services, a subscription belongs to the one that its queue is named after. Any other declaration
- * belongs to the one that the same method adds: the innermost method of its call stack that is also
- * on the stack of a call of {@code serve}. If that method adds several, it belongs to the program
- * as a whole.
+ * services, a subscription belongs to the one that its queue is named after, or else to the
+ * program. A job or an edge without traffic belongs to the one that the same method adds: the
+ * innermost method of its call stack that is also on the stack of a call of {@code serve}. If that
+ * method adds several, it belongs to the program as a whole.
  */
 final class Declarations {
 
@@ -37,7 +34,6 @@ final class Declarations {
     private final Map<String, Set<String>> servicesByMethod = new HashMap<>();
     private final Set<String> services = new LinkedHashSet<>();
     private final List<Declared> declared = new ArrayList<>();
-    private final IdentityHashMap<Receiver, Owner> receivers = new IdentityHashMap<>();
     private String mainClass = "program";
     private String configuredName = "";
 
@@ -93,13 +89,9 @@ final class Declarations {
         }
     }
 
-    synchronized void addReceiver(Receiver receiver) {
-        receivers.put(receiver, owner());
-    }
-
-    synchronized Owner ownerOf(Receiver receiver, Optional<String> queue) {
-        var owner = Objects.requireNonNullElseGet(receivers.get(receiver), this::owner);
-        return new Owner(queue, owner.methods);
+    /** The owner of a subscription. */
+    Owner ownerOf(Optional<String> queue) {
+        return new Owner(queue, List.of());
     }
 
     /** The owner of a declaration that this thread is making. */
@@ -139,6 +131,16 @@ final class Declarations {
         if (queue.isPresent() && services.contains(queue.get())) {
             return registered(queue.get());
         }
+        var named =
+                queue.stream()
+                        .flatMap(
+                                name ->
+                                        services.stream()
+                                                .filter(each -> stem(each).equals(stem(name))))
+                        .toList();
+        if (named.size() == 1) {
+            return registered(named.getFirst());
+        }
         return methods.stream()
                 .map(servicesByMethod::get)
                 .filter(Objects::nonNull)
@@ -146,6 +148,11 @@ final class Declarations {
                 .filter(added -> added.size() == 1)
                 .map(added -> registered(added.iterator().next()))
                 .orElseGet(this::program);
+    }
+
+    /** The same for the queue {@code members} and the service {@code membersvc}. */
+    private static String stem(String name) {
+        return name.replaceFirst("s?(svc)?$", "");
     }
 
     /** The methods that this thread is in, the innermost first. Also notes the main class. */

@@ -90,7 +90,7 @@ public final class Recorder implements NodeRecorder {
 
     @Override
     public void noteReceiver(Receiver receiver) {
-        declarations.addReceiver(receiver);
+        // Its queue says whose it is.
     }
 
     @Override
@@ -130,7 +130,7 @@ public final class Recorder implements NodeRecorder {
 
     @Override
     public Tracing deliveries(String topic, Optional<String> queue, Receiver receiver) {
-        var owner = declarations.ownerOf(receiver, queue);
+        var owner = declarations.ownerOf(queue);
         declarations.add(Kind.DELIVERY, owner, topic);
         return work ->
                 work instanceof Delivered delivery

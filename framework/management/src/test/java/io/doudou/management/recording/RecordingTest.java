@@ -238,6 +238,20 @@ class RecordingTest {
                 .containsExactly(tuple("paid", "mail"));
     }
 
+    @Test
+    void thePlaceOfASubscriptionInTheCodeDoesNotMatter() {
+        var app = application("GDD_SERVICE_NAME", "all");
+        openMail(app);
+        app.serve(service("membersvc", _ -> Response.noContent()))
+                .subscribe(Listeners.none().on("late", _ -> {}).queue("members"))
+                .subscribe(Listeners.none().on("paid", _ -> {}));
+
+        assertThat(RecordingProbe.start(app).edges())
+                .extracting(Edge::from, Edge::to)
+                .containsExactlyInAnyOrder(
+                        tuple("sold", "mail"), tuple("late", "membersvc"), tuple("paid", "all"));
+    }
+
     private static void openShop(Application app, Ticker clock) {
         var stock = app.client("stock");
         var job =
@@ -261,7 +275,7 @@ class RecordingTest {
     }
 
     private static void openMail(Application app) {
-        app.subscribe(Listeners.none().on("sold", _ -> {}))
+        app.subscribe(Listeners.none().on("sold", _ -> {}).queue("mail"))
                 .serve(service("mail", _ -> Response.noContent()));
     }
 
