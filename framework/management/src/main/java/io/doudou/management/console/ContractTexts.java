@@ -11,12 +11,13 @@ import java.net.URI;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.zip.ZipFile;
 
 /** Finds the contracts that the compiler has put on the class path of this node. */
@@ -27,27 +28,35 @@ final class ContractTexts {
      * One text for each interface and table; of several with one name, that of the loaded class.
      */
     static List<String> of(Collection<ClassLoader> loaders) throws IOException {
-        var texts = new TreeMap<String, String>();
+        var names = new TreeSet<String>();
         for (var loader : loaders) {
-            for (var name : names(loader)) {
-                try (var in = loader.getResourceAsStream(Contract.FOLDER + name)) {
-                    // Some builds delete the class of a removed type, but not its resources.
-                    if (in != null
-                            && loader.getResource(name.replace('.', '/') + ".class") != null) {
-                        texts.putIfAbsent(name, new String(in.readAllBytes(), UTF_8));
-                    }
+            for (var folder : Collections.list(loader.getResources(Contract.FOLDER))) {
+                names.addAll(namesAt(folder));
+            }
+        }
+        var texts = new ArrayList<String>();
+        for (var name : names.isEmpty() ? namesInAllJars() : names) {
+            text(name, loaders).ifPresent(texts::add);
+        }
+        return List.copyOf(texts);
+    }
+
+    /** Some builds delete the class of a removed type, but not its resources. */
+    private static Optional<String> text(String name, Collection<ClassLoader> loaders)
+            throws IOException {
+        for (var loader : loaders) {
+            try (var in = loader.getResourceAsStream(Contract.FOLDER + name)) {
+                if (in != null && loader.getResource(name.replace('.', '/') + ".class") != null) {
+                    return Optional.of(new String(in.readAllBytes(), UTF_8));
                 }
             }
         }
-        return List.copyOf(texts.values());
+        return Optional.empty();
     }
 
-    /** A class loader finds no folder in a jar that has only entries for files. */
-    private static Set<String> names(ClassLoader loader) throws IOException {
-        var names = new HashSet<String>();
-        for (var folder : Collections.list(loader.getResources(Contract.FOLDER))) {
-            names.addAll(namesAt(folder));
-        }
+    /** The slow way: a class loader finds no folder in a jar that has only entries for files. */
+    private static Set<String> namesInAllJars() throws IOException {
+        var names = new TreeSet<String>();
         for (var entry : System.getProperty("java.class.path", "").split(File.pathSeparator, -1)) {
             if (entry.endsWith(".jar") && new File(entry).isFile()) {
                 try (var jar = new ZipFile(entry)) {
