@@ -1,9 +1,7 @@
 package io.doudou.contract;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 
 /** An operation or a type of one contract, and its counterpart in a later one. */
@@ -40,18 +38,28 @@ final class Match {
         if (!before.isType()) {
             return List.of(Use.of(oldSection, before));
         }
-        var uses = new LinkedHashSet<Use>();
+        return allReferences().stream()
+                .filter(each -> !each.owner().before.isType())
+                .map(each -> Use.of(oldSection, each.owner().before, each.member()))
+                .distinct()
+                .toList();
+    }
+
+    /** Whether it is an element of a set, or a part of one. */
+    boolean isInSet() {
+        return allReferences().stream().anyMatch(each -> each.member().type().contains("set<"));
+    }
+
+    /** The members that have this type, or a type that contains it. */
+    private List<Reference> allReferences() {
+        var all = new ArrayList<>(references);
         var seen = new HashSet<Match>();
-        var open = new ArrayDeque<>(references);
-        while (!open.isEmpty()) {
-            var next = open.remove();
-            if (!next.owner().before.isType()) {
-                uses.add(Use.of(oldSection, next.owner().before, next.member()));
-            } else if (seen.add(next.owner())) {
-                open.addAll(next.owner().references);
+        for (int i = 0; i < all.size(); i++) {
+            if (seen.add(all.get(i).owner())) {
+                all.addAll(all.get(i).owner().references);
             }
         }
-        return List.copyOf(uses);
+        return all;
     }
 
     Location location(String member) {

@@ -4,6 +4,7 @@ import io.doudou.contract.Break.Direction;
 import io.doudou.contract.Use.Role;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -239,9 +240,38 @@ final class MemberComparison {
                             Direction.OLD_READERS,
                             validatedUses(now),
                             match.location(now.name())));
-        } else if (now.kind() == Member.Kind.FIELD && !now.type().startsWith("change<")) {
+        } else if (now.kind() == Member.Kind.FIELD) {
+            addedField(now);
+        }
+    }
+
+    private void addedField(Member now) {
+        var similar =
+                match.before.present().values().stream()
+                        .filter(each -> letters(each).equals(letters(now)))
+                        .findFirst();
+        if (similar.isPresent()) {
+            report(
+                    now,
+                    now,
+                    "is new, and can be read as " + similar.get().name(),
+                    "Choose another name",
+                    Direction.OLD_READERS);
+        } else if (match.isInSet()) {
+            report(
+                    now,
+                    now,
+                    "is new, so elements of a set may differ only in it",
+                    "",
+                    Direction.OLD_READERS);
+        } else if (!now.type().startsWith("change<")) {
             checkWriteBack(now);
         }
+    }
+
+    /** Readers accept a name in other styles too: {@code user_id} for {@code userId}. */
+    private static String letters(Member member) {
+        return member.name().replace("_", "").toLowerCase(Locale.ROOT);
     }
 
     private static boolean isReusedBy(Member old, Member now) {

@@ -130,6 +130,18 @@ class ContractTest {
                 .contains("Order.note is new, and is erased", "postOrder");
     }
 
+    @ParameterizedTest
+    @CsvSource({"Set<Order>, fee, elements of a set", "Order, CENTS, can be read as cents"})
+    void anOptionalComponentThatOldReadersCannotIgnoreIsRefused(
+            String body, String name, String error) throws IOException {
+        var service = SERVICE.replace("Order order", body + " order");
+        write("Orders", service);
+        release();
+        write("Orders", service.replace("long cents", "long cents, OptionalInt " + name));
+
+        assertThat(compile().errors()).singleElement().asString().contains(error);
+    }
+
     @Test
     void numbersFollowARenamedRecordAndAreNeverUsedAgain() throws IOException {
         release();
