@@ -1,0 +1,130 @@
+package io.doudou.changes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.doudou.changes.Change.Side;
+import io.doudou.contract.Contract;
+import io.doudou.generator.DoudouProcessor;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaFileObject;
+import javax.tools.ToolProvider;
+
+/** One version of many changes, compiled in one run of the compiler. */
+record Build(
+        Path folder,
+        List<Change> changes,
+        Function<Change, Side> side,
+        List<Diagnostic<? extends JavaFileObject>> diagnostics) {
+
+    /** Compiles the old version, which has no contract file. */
+    static Build before(Path folder, List<Change> changes) throws IOException {
+        return compile(folder.resolve("before"), changes, Change::before, List.of()).succeeded();
+    }
+
+    /** Compiles the new version in a project without a contract file. */
+    Build afterWithoutContract() throws IOException {
+        return compile(folder.resolveSibling("unchecked"), changes, Change::after, List.of())
+                .succeeded();
+    }
+
+    /** Compiles the new version against this one's contract, with warnings instead of refusals. */
+    Build afterWithWarnings() throws IOException {
+        return compile(
+                        released("warned"),
+                        changes,
+                        Change::after,
+                        List.of("-Adoudou.contract=warn"))
+                .succeeded();
+    }
+
+    /** Checks the new version against this one's contract, as a build does by default. */
+    Build afterWithRefusals() throws IOException {
+        return compile(released("checked"), changes, Change::after, List.of("-proc:only"));
+    }
+
+    Path classes() {
+        return folder.resolve("classes");
+    }
+
+    /** The qualified name of a change's interface or table. */
+    String subject(Change change) {
+        return change.named("#." + change.use().subject(side.apply(change)));
+    }
+
+    /** All that the compiler says at the lines of a change. */
+    List<Diagnostic<? extends JavaFileObject>> about(Change change) {
+        return diagnostics.stream()
+                .filter(
+                        each ->
+                                each.getSource() != null
+                                        && Path.of(each.getSource().toUri())
+                                                .getParent()
+                                                .endsWith(change.id()))
+                .toList();
+    }
+
+    /** Whether the compiler reports a break of the contract, as an error or a warning. */
+    boolean reports(Diagnostic.Kind kind, Change change) {
+        return about(change).stream()
+                .anyMatch(
+                        each ->
+                                each.getKind() == kind
+                                        && each.getMessage(Locale.ROOT).contains("--accept"));
+    }
+
+    private Path released(String name) throws IOException {
+        var next = folder.resolveSibling(name);
+        var resources = Files.createDirectories(next.resolve("src/main/resources"));
+        Files.writeString(resources.resolve(Contract.FILE), Contract.compiled(classes()).text());
+        return next;
+    }
+
+    private Build succeeded() {
+        assertThat(diagnostics.stream().filter(each -> each.getKind() == Diagnostic.Kind.ERROR))
+                .isEmpty();
+        return this;
+    }
+
+    private static Build compile(
+            Path folder, List<Change> changes, Function<Change, Side> side, List<String> more)
+            throws IOException {
+        var classes = Files.createDirectories(folder.resolve("classes"));
+        var options = new ArrayList<>(more);
+        options.addAll(
+                List.of("-d", classes.toString(), "-Xmaxerrs", "9999", "-Xmaxwarns", "9999"));
+        var compiler = ToolProvider.getSystemJavaCompiler();
+        var diagnostics = new DiagnosticCollector<JavaFileObject>();
+        try (var files = compiler.getStandardFileManager(null, Locale.ROOT, UTF_8)) {
+            var sources = files.getJavaFileObjectsFromPaths(write(folder, changes, side));
+            var task = compiler.getTask(null, files, diagnostics, options, null, sources);
+            task.setProcessors(List.of(new DoudouProcessor()));
+            task.call();
+        }
+        return new Build(folder, changes, side, diagnostics.getDiagnostics());
+    }
+
+    private static List<Path> write(Path folder, List<Change> changes, Function<Change, Side> side)
+            throws IOException {
+        var files = new ArrayList<Path>();
+        for (var change : changes) {
+            var place = Files.createDirectories(folder.resolve("src/main/java/" + change.id()));
+            for (var source : change.use().sources(side.apply(change)).entrySet()) {
+                var file = place.resolve(change.named(source.getKey() + ".java"));
+                files.add(Files.writeString(file, change.named(source.getValue())));
+            }
+        }
+        return files;
+    }
+}
