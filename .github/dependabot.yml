@@ -34,7 +34,6 @@ updates:
     directories:
       - /dev/consul
       - /dev/h2spec
-      - /dev/kubernetes-server
       - /plugins/pubsub/src/test/go
       - /verification/interop/src/test/go/grpc
       - /verification/interop/src/test/go/grpcurl

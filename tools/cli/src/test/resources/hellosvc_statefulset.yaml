@@ -70,6 +70,8 @@ metadata:
     app: hellosvc
 spec:
   maxUnavailable: 1
+  # Nodes that are not ready do not hold it up.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
       app: hellosvc

@@ -1,10 +1,15 @@
 package io.doudou.cli;
 
+import io.doudou.cli.kube.DeployedService;
+import io.doudou.cli.project.Failure;
+
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 
 /** The command {@code doudou svc deploy}: deploys the service to a Kubernetes cluster. */
@@ -19,7 +24,8 @@ import java.util.concurrent.Callable;
             "",
             "  doudou svc deploy --dry-run  show what would change",
             "  doudou svc deploy",
-            "  doudou svc deploy --undo     back to the version before",
+            "  doudou svc deploy --undo     back to the last revision that worked",
+            "  doudou svc deploy --replace-secret GDD_DB_URL",
             "  GDD_ENV=prod doudou svc deploy --context prod",
             ""
         })
@@ -33,8 +39,23 @@ final class Deploy implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Show what would change, and change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--undo", description = "Roll back to the previous image and pod template.")
+    @Option(names = "--undo", description = "Roll back to the last image and settings that worked.")
     private boolean undo;
+
+    @Option(
+            names = "--replace-secret",
+            split = ",",
+            paramLabel = "NAME,...",
+            hideParamSyntax = true,
+            description =
+                    "Give these keys of the Secret their values from the environment or the"
+                            + " profile.")
+    private List<String> replacedSecrets = List.of();
+
+    @Option(
+            names = "--take-over",
+            description = "Also change objects of the same name that others have created.")
+    private boolean takeOver;
 
     @Option(
             names = "--timeout",
@@ -48,22 +69,41 @@ final class Deploy implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        var request = request();
         var file = options.file(context);
-        var kubectl = options.kubectl(context);
-        var service = options.deployed(context, kubectl);
-        context.terminal().line(file.getFileName() + " to " + kubectl.target().text());
+        var service = options.deployed(context);
+        context.terminal().line(file.getFileName() + " to " + service.kubectl().target().text());
         var timeout = Duration.ofSeconds(timeoutSeconds);
         if (!undo) {
-            guard.check(context, kubectl, options.service(context));
+            guard.check(context, service.kubectl(), options.service(context));
         }
-        if (dryRun) {
-            service.showDifference(options.project(context), context.environment());
+        if (undo && dryRun) {
+            service.showUndo();
         } else if (undo) {
             service.undo(context.ticker(), timeout);
+        } else if (dryRun) {
+            service.showDifference(request);
         } else {
-            service.deploy(
-                    options.project(context), context.environment(), context.ticker(), timeout);
+            service.deploy(request, context.ticker(), timeout);
         }
         return 0;
+    }
+
+    private DeployedService.Request request() {
+        if (undo && (takeOver || !replacedSecrets.isEmpty())) {
+            throw Failure.usageError(
+                    "--undo takes neither --replace-secret nor --take-over; run them one after the"
+                            + " other");
+        }
+        if (!replacedSecrets.stream().allMatch(name -> name.matches("[\\w.-]+"))) {
+            throw Failure.usageError(
+                    "--replace-secret takes only names; put the values into the environment or the"
+                            + " profile");
+        }
+        return new DeployedService.Request(
+                options.project(context),
+                context.environment(),
+                Set.copyOf(replacedSecrets),
+                takeOver);
     }
 }

@@ -35,7 +35,7 @@ final class KubeOptions {
     @Option(
             names = {"-n", "--namespace"},
             paramLabel = "NAME",
-            description = "The namespace. Default: that of the context.")
+            description = "The namespace. Default: that of the file, else of the context.")
     private Optional<String> namespace = Optional.empty();
 
     /** The folder with the service's {@code .env}. */
@@ -48,10 +48,6 @@ final class KubeOptions {
 
     String service(CommandContext context) {
         return Manifests.serviceName(project(context));
-    }
-
-    Kubectl kubectl(CommandContext context) {
-        return Kubectl.of(context.shell(), context.folder(), kubeContext, namespace);
     }
 
     Path file(CommandContext context) {
@@ -70,7 +66,10 @@ final class KubeOptions {
     }
 
     /** The service that the manifest describes, in the selected cluster. */
-    DeployedService deployed(CommandContext context, Kubectl kubectl) {
-        return new DeployedService(file(context), service(context), kubectl, context.terminal());
+    DeployedService deployed(CommandContext context) {
+        var chosen = file(context);
+        var kubectl = Kubectl.of(context.shell(), context.folder(), kubeContext);
+        return new DeployedService(
+                chosen, service(context), namespace, kubectl, context.terminal());
     }
 }

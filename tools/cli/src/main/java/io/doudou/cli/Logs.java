@@ -40,8 +40,9 @@ final class Logs implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var arguments = new ArrayList<>(List.of("logs", "--prefix", "--tail=" + lines));
-        var kubectl = options.kubectl(context);
-        arguments.add("--selector=" + options.deployed(context, kubectl).selector());
+        var service = options.deployed(context);
+        var kubectl = service.kubectl();
+        arguments.add("--selector=" + service.selector());
         arguments.add("--max-log-requests=" + NODES_MAX);
         if (follow) {
             arguments.add("--follow");

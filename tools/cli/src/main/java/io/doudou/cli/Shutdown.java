@@ -40,10 +40,9 @@ final class Shutdown implements Callable<Integer> {
     @Override
     public Integer call() {
         var terminal = context.terminal();
-        var kubectl = options.kubectl(context);
-        var service = options.deployed(context, kubectl);
+        var service = options.deployed(context);
         var names = service.names();
-        terminal.line(terminal.bold(kubectl.target().text()));
+        terminal.line(terminal.bold(service.kubectl().target().text()));
         if (names.isEmpty()) {
             terminal.line("The service has no objects in this cluster.");
             return 0;

@@ -22,8 +22,9 @@ final class Status implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var kubectl = options.kubectl(context);
-        var selector = "--selector=" + options.deployed(context, kubectl).selector();
+        var service = options.deployed(context);
+        var kubectl = service.kubectl();
+        var selector = "--selector=" + service.selector();
         context.terminal().line(kubectl.target().text());
         var program = kubectl.program("get", "pods", selector, "-o", "wide");
         return ShutdownHook.await(context.shell().start(program), () -> {});

@@ -43,7 +43,11 @@ class DeployTest {
     @BeforeEach
     void prepare() throws IOException {
         kubectl = new FakeKubectl(Files.createDirectory(folder.resolve("bin")));
-        kubectl.stub("config view", CONFIGURATION);
+        kubectl.stub("config view", CONFIGURATION)
+                .stub("annotate --local", settings(6060) + "," + statefulSet(2, 0, 0) + ",")
+                .stubFailure("get horizontalpodautoscalers", 1, "Error from server (Forbidden)")
+                .stub("get deployments,statefulsets", list())
+                .stub("get pods --selector=app=usersvc --request-timeout=10s -o json", list());
         Files.writeString(
                 folder.resolve(".env"),
                 "GDD_SERVICE_NAME=usersvc\nGDD_MODE=micro\nGDD_MEM_KEY='c2VjcmV0\"key'\n");
@@ -54,7 +58,7 @@ class DeployTest {
     private static String statefulSet(int generation, int updated, int available) {
         return """
         {"kind": "StatefulSet",
-         "metadata": {"name": "usersvc", "generation": %d},
+         "metadata": {"name": "usersvc", "generation": %d, "annotations": {"doudou.io/owner": "usersvc"}},
          "spec": {"replicas": 3, "selector": {"matchLabels": {"app": "usersvc"}},
                   "template": {"spec": {"containers": [{"env": [{"name": "GDD_MEM_KEY"}]}]}}},
          "status": {"observedGeneration": 2, "replicas": 3, "updatedReplicas": %d,
@@ -78,7 +82,8 @@ class DeployTest {
 
     private static String settings(int port) {
         return """
-        {"kind": "ConfigMap", "metadata": {"name": "usersvc"}, "data": {"GDD_PORT": "%d"}}
+        {"kind": "ConfigMap", "data": {"GDD_PORT": "%d"},
+         "metadata": {"name": "usersvc", "annotations": {"doudou.io/owner": "usersvc"}}}
         """
                 .formatted(port);
     }
@@ -104,7 +109,7 @@ class DeployTest {
                         statefulSet(2, 2, 3),
                         statefulSet(2, 3, 2),
                         statefulSet(2, 3, 3))
-                .stub("get pods", list(pod("usersvc-new", READY, "{}")));
+                .stub("get pods,replicasets", list(pod("usersvc-new", READY, "{}")));
 
         assertThat(doudou("svc", "deploy"))
                 .isEqualTo(
@@ -126,17 +131,10 @@ class DeployTest {
     }
 
     @Test
-    void nodesStartAgainWhenOnlyTheirSettingsChanged() throws IOException {
-        kubectl.stub("get secret usersvc", secret("GDD_MANAGE_PASS", "GDD_MEM_KEY"));
-
-        assertNodesRestartAfterApplying(settings(6070));
-    }
-
-    @Test
     void aMissingKeyIsAddedAndTheOthersStay() throws IOException {
         kubectl.stub("get secret usersvc", secret("GDD_MEM_KEY")).stub("replace -f -", "replaced");
 
-        assertNodesRestartAfterApplying(settings(6060));
+        deployAgain();
 
         assertThat(kubectl.input())
                 .contains(
@@ -272,8 +270,8 @@ class DeployTest {
         assertThat(doudou("svc", "deploy"))
                 .contains(
                         "doudou: usersvc-2 cannot get its image registry.example/usersvc:v2",
-                        "  Failed to pull image: not found\n",
-                        "doudou svc deploy --undo")
+                        "  Failed to pull image: not found\n")
+                .doesNotContain("--undo")
                 .endsWith("(status 1)");
     }
 
@@ -297,20 +295,64 @@ class DeployTest {
     }
 
     @Test
-    void aNewSecretRestartsRunningNodes() throws IOException {
-        kubectl.stub("get secret usersvc", "").stub("create -f -", "secret/usersvc created");
+    void oldNodesAreWaitedForUntilTheirGracePeriodEnds() throws IOException {
+        kubectl.stub("get secret usersvc", secret("GDD_MANAGE_PASS", "GDD_MEM_KEY"))
+                .stub(
+                        "get pods --selector=app=usersvc --request-timeout=10s -o json",
+                        list("{\"metadata\": {\"deletionTimestamp\": \"1970-01-01T00:00:03Z\"}}"));
+        deployAgain();
 
-        assertNodesRestartAfterApplying(settings(6060));
+        assertThat(doudou("svc", "deploy", "--timeout", "1"))
+                .contains("still stopping")
+                .endsWith("(status 1)");
+        assertThat(doudou("svc", "deploy")).contains("Stopping the old nodes", "3 of 3 nodes");
     }
 
-    private void assertNodesRestartAfterApplying(String settings) throws IOException {
+    private void deployAgain() throws IOException {
         kubectl.stub("get -f", list(settings(6060), statefulSet(2, 3, 3)))
-                .stub("apply", list(settings, statefulSet(2, 3, 3)))
-                .stub("rollout restart statefulset/usersvc", "restarted")
+                .stub("apply", list(settings(6060), statefulSet(2, 3, 3)))
                 .stub("get statefulset/usersvc", statefulSet(2, 3, 3));
 
         assertThat(doudou("svc", "deploy")).contains("3 of 3 nodes");
-        assertThat(kubectl.calls()).anyMatch(call -> call.contains("rollout restart"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GDD_DB_URL=hunter2, vault, takes only names",
+        "GDD_MEM_KEY, vault, did not create",
+        "GDD_PORT, doudou, do not take GDD_PORT from the Secret"
+    })
+    void aSecretThatCannotBeReplacedIsRefused(String key, String manager, String message)
+            throws IOException {
+        kubectl.stub("get -f", "")
+                .stub(
+                        "get secret usersvc",
+                        secret("GDD_MANAGE_PASS", "GDD_MEM_KEY").replace("doudou", manager));
+
+        assertThat(doudou("svc", "deploy", "--replace-secret", key))
+                .contains(message, "(status")
+                .doesNotContain("hunter2");
+    }
+
+    @Test
+    void probesWithoutTlsAreRefusedForPodsWithACertificate() throws IOException {
+        var file = regenerate("");
+        Files.writeString(
+                file,
+                Files.readString(file)
+                        .replace(
+                                "\ndata:\n",
+                                "\ndata:\n  GDD_HTTP_TLS_CERTIFICATE: /tls/tls.crt\n"));
+        kubectl.stub("get secret", secret("GDD_MANAGE_PASS", "GDD_MEM_KEY")).stub("get -f", "");
+
+        assertThat(doudou("svc", "deploy"))
+                .contains(
+                        "\"scheme: HTTPS\" to the httpGet of startupProbe, readinessProbe,"
+                                + " livenessProbe");
+
+        Files.writeString(
+                file, Files.readString(file).replaceAll("( +)port: http\n", "$0$1scheme: HTTPS\n"));
+        deployAgain();
     }
 
     @Test
@@ -353,12 +395,12 @@ class DeployTest {
     }
 
     @Test
-    void undoRestoresThePreviousVersion() throws IOException {
+    void withoutAHistoryUndoRestoresThePreviousTemplate() throws IOException {
         kubectl.stub("get -f", list(settings(6060), statefulSet(2, 3, 3)))
                 .stub("rollout undo statefulset/usersvc", "rolled back")
                 .stub("get statefulset/usersvc", statefulSet(2, 3, 3));
 
-        assertThat(doudou("svc", "deploy", "--undo")).contains("3 of 3 nodes");
+        assertThat(doudou("svc", "deploy", "--undo")).contains("kept no history", "3 of 3 nodes");
         assertThat(kubectl.calls()).noneMatch(call -> call.contains("apply"));
     }
 
@@ -413,11 +455,12 @@ class DeployTest {
     }
 
     private void stuck(String... pods) throws IOException {
+        environment.put("GDD_MEM_KEY", "old");
         kubectl.stub("get secret usersvc", secret("GDD_MANAGE_PASS", "GDD_MEM_KEY"))
                 .stub("get -f", "")
                 .stub("apply", list(statefulSet(2, 1, 2)))
                 .stub("get statefulset/usersvc", statefulSet(2, 1, 2))
-                .stub("get pods", list(pods));
+                .stub("get pods,replicasets", list(pods));
     }
 
     @Test

@@ -108,6 +108,14 @@ final class ContainerSettings {
         return objects;
     }
 
+    /** The names of the probes at the service's port that leave their scheme to the default. */
+    List<String> probesWithoutScheme() {
+        return Stream.of("startupProbe", "readinessProbe", "livenessProbe")
+                .filter(it -> container.at(it).at("httpGet").at("port").text().equals("http"))
+                .filter(it -> !container.at(it).at("httpGet").has("scheme"))
+                .toList();
+    }
+
     /** Empty if the container does not get the setting at all. */
     Optional<Value> get(String name) {
         return argument(name).or(() -> variable(name)).or(() -> imported(name));

@@ -2,129 +2,193 @@ package io.doudou.cli.kube;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Terminal;
-import io.doudou.codec.tree.Json;
 import io.doudou.time.Ticker;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Deploys, rolls back and removes the service of one manifest in one Kubernetes namespace. */
 public final class DeployedService {
 
-    private final Path file;
+    private static final Duration REMOVAL_TIMEOUT = Duration.ofMinutes(10);
+
+    private final ManifestFile file;
     private final String service;
+    private final Ownership ownership;
     private final Kubectl kubectl;
     private final Terminal terminal;
 
     /**
-     * @param service the name of its ConfigMap and Secret
+     * The input of a deployment besides its manifest.
+     *
+     * @param environment overrides {@code .env} for the new values of a Secret
+     * @param replacedSecrets the keys whose values in the cluster are replaced
+     * @param takesOver whether objects of other owners become those of this service
      */
-    public DeployedService(Path file, String service, Kubectl kubectl, Terminal terminal) {
-        this.file = file;
+    public record Request(
+            Path project,
+            Map<String, String> environment,
+            Set<String> replacedSecrets,
+            boolean takesOver) {}
+
+    /**
+     * @param service the name of its ConfigMap and Secret
+     * @param namespace empty for that of the file, else that of kubectl
+     */
+    public DeployedService(
+            Path path,
+            String service,
+            Optional<String> namespace,
+            Kubectl kubectl,
+            Terminal terminal) {
+        this.file = ManifestFile.read(path, kubectl);
         this.service = service;
-        this.kubectl = kubectl;
+        this.ownership = new Ownership(file.owner(service));
+        this.kubectl = namespace.or(file::namespace).map(kubectl::in).orElse(kubectl);
         this.terminal = terminal;
+        file.requireNamespace(this.kubectl.target().namespace());
+    }
+
+    /** Runs commands in the namespace of the service. */
+    public Kubectl kubectl() {
+        return kubectl;
     }
 
     /**
-     * Adds what the Secrets lack, applies the manifest, and waits for the rollout.
+     * Makes the cluster equal to the manifest, and waits until all pods run with it.
      *
-     * @param environment overrides {@code .env} for the new values of a Secret
-     * @throws Failure if the cluster rejects the manifest, a needed value or a protection is
-     *     missing, or a node does not start
+     * @throws Failure if the cluster rejects the manifest, an object has another owner, a needed
+     *     value or a protection is missing, or a node does not start
      */
-    public void deploy(
-            Path project, Map<String, String> environment, Ticker ticker, Duration timeout)
+    public void deploy(Request request, Ticker ticker, Duration timeout)
             throws InterruptedException {
-        var before = existing();
-        var secrets = secrets(project, environment);
-        var additions = secrets.missing(before);
-        additions.forEach(secrets::apply);
-        var after = applied();
-        var same = Workload.in(after).stream().filter(it -> isSame(it, before)).toList();
-        if (!additions.isEmpty() || !settings(before).equals(settings(after))) {
-            // Nodes read their settings when they start.
-            same.forEach(it -> kubectl.text("rollout", "restart", it.reference()));
-        } else if (!same.isEmpty()) {
+        var plan = checkedPlan(request);
+        var secrets = secrets(request);
+        var changes = secrets.changes(plan.existing());
+        var hasChanged =
+                new Reconciliation(plan, false, kubectl, terminal)
+                        .run(
+                                String.valueOf(file.path().getFileName()),
+                                () -> changes.forEach(secrets::apply),
+                                new Rollout(kubectl, terminal, ticker, timeout));
+        if (!hasChanged) {
             terminal.line("Nothing has changed since the last deployment.");
         }
-        await(after, ticker, timeout);
-    }
-
-    private PodSecrets secrets(Path project, Map<String, String> environment) {
-        var settings = new PodSettings(project, environment);
-        settings.requireProfile();
-        return new PodSecrets(file, service, settings, kubectl, terminal);
-    }
-
-    /** Uses server-side apply, because kubectl confuses TCP and UDP ports of the same number. */
-    private Json applied() {
-        try (var step = terminal.step("Applying " + file.getFileName())) {
-            var applied =
-                    kubectl.json(
-                            "apply", "--server-side", "--force-conflicts", "-f", file.toString());
-            step.done();
-            return applied;
-        }
-    }
-
-    private static boolean isSame(Workload workload, Json before) {
-        return Workload.in(before).stream()
-                .filter(it -> it.reference().equals(workload.reference()))
-                .anyMatch(it -> it.generation() == workload.generation());
-    }
-
-    private static Map<String, Map<String, Json>> settings(Json objects) {
-        return Workload.objects(objects).stream()
-                .filter(object -> object.at("kind").text().equals("ConfigMap"))
-                .collect(
-                        Collectors.toMap(
-                                object -> object.at("metadata", "name").text(),
-                                object -> object.at("data").members()));
-    }
-
-    private void await(Json objects, Ticker ticker, Duration timeout) throws InterruptedException {
-        var rollout = new Rollout(kubectl, terminal, ticker, timeout);
-        for (var workload : Workload.in(objects)) {
-            rollout.await(workload.reference());
+        if (plan.existing().isEmpty()
+                && Workload.in(plan.wanted()).stream().anyMatch(it -> it.desiredReplicas() == 1)) {
+            terminal.line(
+                    "With one node, maintenance of its machine interrupts the service; see replicas"
+                            + " in the file.");
         }
     }
 
     /** Shows what {@link #deploy} would change, and changes nothing. */
-    public void showDifference(Path project, Map<String, String> environment) {
-        secrets(project, environment)
-                .missing(existing())
-                .forEach(addition -> terminal.line("New: " + addition));
-        var program =
-                kubectl.program(
-                        "diff", "--server-side", "--force-conflicts", "-f", file.toString());
-        var result = kubectl.run(program);
-        switch (result.status()) {
-            case 0 -> terminal.line("The cluster matches the file.");
-            case 1 -> result.output().lines().forEach(terminal::line);
-            default -> throw kubectl.failure(program, result);
+    public void showDifference(Request request) {
+        var plan = checkedPlan(request);
+        var changes = secrets(request).changes(plan.existing());
+        changes.forEach(change -> terminal.line("New: " + change));
+        if (!new Reconciliation(plan, false, kubectl, terminal).show() && changes.isEmpty()) {
+            terminal.line("The cluster matches the file.");
         }
     }
 
+    private Plan checkedPlan(Request request) {
+        var plan = plan();
+        if (!request.takesOver()) {
+            plan.requireOwn();
+        }
+        return plan;
+    }
+
+    private Plan plan() {
+        return new Plan(
+                file.objects(), History.read(ownership.owner(), kubectl), ownership, kubectl);
+    }
+
+    private PodSecrets secrets(Request request) {
+        var settings = new PodSettings(request.project(), request.environment());
+        settings.requireProfile();
+        return new PodSecrets(
+                file.path(), service, settings, request.replacedSecrets(), kubectl, terminal);
+    }
+
     /**
-     * Rolls back to the previous revision.
+     * Goes back to the last revision that worked, or to the one before it if that one runs.
      *
      * @throws Failure when there is none
      */
     public void undo(Ticker ticker, Duration timeout) throws InterruptedException {
-        var objects = existing();
-        for (var workload : Workload.in(objects)) {
-            kubectl.text("rollout", "undo", workload.reference());
+        var present = plan();
+        var rollout = new Rollout(kubectl, terminal, ticker, timeout);
+        if (present.history().exists()) {
+            rollback(present).run("the last revision that worked", () -> {}, rollout);
+            return;
         }
-        await(objects, ticker, timeout);
+        for (var workload : withoutHistory(present)) {
+            kubectl.text("rollout", "undo", workload.reference());
+            rollout.await(new KubeObject(kubectl.json("get", workload.reference())), false);
+        }
     }
 
-    private Json existing() {
-        return kubectl.json("get", "-f", file.toString(), "--ignore-not-found");
+    /** Shows what {@link #undo} would change, and changes nothing. */
+    public void showUndo() {
+        var present = plan();
+        if (!present.history().exists()) {
+            withoutHistory(present)
+                    .forEach(
+                            it ->
+                                    terminal.line(
+                                            kubectl.text(
+                                                    "rollout",
+                                                    "undo",
+                                                    it.reference(),
+                                                    "--dry-run=client")));
+        } else if (!rollback(present).show()) {
+            terminal.line("The cluster matches the last revision that worked.");
+        }
+    }
+
+    private Reconciliation rollback(Plan present) {
+        var history = present.history().before(present.own());
+        if (history.revisions().isEmpty()) {
+            throw new Failure(
+                    "no earlier revision of %s is known to have worked; correct the file, and deploy it"
+                            .formatted(service));
+        }
+        var plan = new Plan(history.lastWorking(), history, ownership, kubectl);
+        plan.requireOwn();
+        plan.existing().stream()
+                .filter(it -> it.is("ConfigMap"))
+                .forEach(
+                        live ->
+                                nameRestoredSettings(
+                                        live, live.findIn(plan.wanted()).orElseThrow()));
+        return new Reconciliation(plan, true, kubectl, terminal);
+    }
+
+    /** One of them may be a login. */
+    private void nameRestoredSettings(KubeObject live, KubeObject earlier) {
+        var names = new TreeSet<>(live.json().at("data").members().keySet());
+        names.addAll(earlier.json().at("data").members().keySet());
+        names.removeIf(it -> live.json().at("data", it).equals(earlier.json().at("data", it)));
+        if (!names.isEmpty()) {
+            terminal.warning("these settings go back, too: " + String.join(", ", names));
+        }
+    }
+
+    private List<Workload> withoutHistory(Plan present) {
+        present.requireOwn();
+        var workloads = workloads(present.existing());
+        terminal.warning(
+                "an earlier release deployed the service, and kept no history: this goes back one"
+                        + " pod template, working or not, and keeps the settings");
+        return workloads;
     }
 
     /**
@@ -133,35 +197,51 @@ public final class DeployedService {
      * @throws Failure when the cluster does not have the service
      */
     public String selector() {
-        var workloads = Workload.in(existing());
+        return workloads(kubectl.get(file.objects())).getFirst().selector();
+    }
+
+    private List<Workload> workloads(List<KubeObject> live) {
+        var workloads = Workload.in(live);
         if (workloads.isEmpty()) {
             var place = kubectl.target().text();
             throw new Failure(
                     service + " is not in " + place + "; deploy it with doudou svc deploy");
         }
-        return workloads.getFirst().selector();
+        return workloads;
     }
 
-    /** The manifest's objects that exist in the cluster, and the Secret from {@link #deploy}. */
+    /** The objects that {@link #remove} deletes. Warns of the manifest's objects that it leaves. */
     public List<String> names() {
-        var secrets = kubectl.json("get", "secret", ownSecrets());
-        return Stream.of(existing(), secrets)
-                .flatMap(objects -> Workload.objects(objects).stream())
-                .map(it -> it.at("kind").text() + " " + it.at("metadata", "name").text())
-                .toList();
+        var plan = plan();
+        var removable = removable(plan);
+        plan.existing().stream()
+                .filter(it -> !it.isIn(removable))
+                .forEach(
+                        it ->
+                                terminal.warning(
+                                        Ownership.describe(it)
+                                                + " stays, because others own or use it"));
+        return removable.stream().map(KubeObject::toString).toList();
     }
 
     /** Removes the service, and waits until the last node has ended. */
     public void remove() {
         try (var step = terminal.step("Removing " + service)) {
-            kubectl.text(
-                    "delete", "-f", file.toString(), "--ignore-not-found", "--cascade=foreground");
-            kubectl.text("delete", "secret", ownSecrets());
+            kubectl.delete(removable(plan()), REMOVAL_TIMEOUT);
             step.done();
         }
     }
 
-    private String ownSecrets() {
-        return "--selector=app=" + service + "," + PodSecrets.MANAGED_BY + "=doudou";
+    private List<KubeObject> removable(Plan plan) {
+        var objects = new ArrayList<>(plan.own());
+        var labels = "--selector=app=" + service + "," + PodSecrets.MANAGED_BY + "=doudou";
+        objects.addAll(KubeObject.in(kubectl.json("get", "secret", labels)));
+        var others = kubectl.workloads().stream().filter(it -> !it.isIn(objects)).toList();
+        var needed = SettingsStamp.sources(others);
+        objects.removeIf(it -> it.isIn(needed) || (it.is("Namespace") && !others.isEmpty()));
+        if (plan.history().exists()) {
+            objects.add(plan.history().secret());
+        }
+        return objects;
     }
 }

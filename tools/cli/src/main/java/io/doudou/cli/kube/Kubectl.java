@@ -9,7 +9,10 @@ import io.doudou.codec.tree.Json;
 import io.doudou.codec.tree.MalformedJsonException;
 import io.doudou.codec.tree.TreeParser;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -68,11 +71,9 @@ public final class Kubectl {
      * switches contexts meanwhile.
      *
      * @param context empty for the current context
-     * @param namespace empty for the context's namespace
      * @throws Failure if there is no such context
      */
-    public static Kubectl of(
-            Shell shell, Path folder, Optional<String> context, Optional<String> namespace) {
+    public static Kubectl of(Shell shell, Path folder, Optional<String> context) {
         var view = Program.in(folder, "kubectl", "config", "view", "--minify", "-o", "json");
         var command =
                 view.with(context.map(name -> List.of("--context=" + name)).orElse(List.of()));
@@ -90,7 +91,7 @@ public final class Kubectl {
         var target =
                 new KubeTarget(
                         configuration.at("current-context").text(),
-                        namespace.orElse(own.isEmpty() ? "default" : own));
+                        own.isEmpty() ? "default" : own);
         return new Kubectl(shell, folder, target);
     }
 
@@ -103,6 +104,11 @@ public final class Kubectl {
                     "there is no kubectl on the PATH",
                     List.of("  https://kubernetes.io/docs/tasks/tools/ says how to install it"));
         }
+    }
+
+    /** The same context with another namespace. */
+    Kubectl in(String namespace) {
+        return new Kubectl(shell, folder, new KubeTarget(target.context(), namespace));
     }
 
     public KubeTarget target() {
@@ -137,6 +143,120 @@ public final class Kubectl {
     Json json(String... arguments) {
         var program = program(arguments).with(List.of("-o", "json"));
         return json(program, runChecked(program, ""));
+    }
+
+    /**
+     * The objects of a file as an array. Removing an annotation is kubectl's way to only read one.
+     */
+    Json parse(Path file) {
+        var program =
+                program(
+                        "annotate",
+                        "--local",
+                        "--namespace=",
+                        "-f",
+                        file.toString(),
+                        Ownership.ANNOTATION + "-",
+                        "--output=jsonpath={@},");
+        var result = run(program);
+        if (!result.succeeded()) {
+            throw new Failure(
+                    "kubectl cannot read " + file.getFileName() + "; correct it",
+                    errorLines(result));
+        }
+        return json(program, "[" + result.output().strip().replaceFirst(",$", "") + "]");
+    }
+
+    /** The cluster's versions of those objects that it has. */
+    List<KubeObject> get(List<KubeObject> objects) {
+        var names = objects.stream().map(KubeObject::withoutContent).toList();
+        return exchange(names, "get", "-f", "-", "--ignore-not-found", "--show-managed-fields");
+    }
+
+    /** All Deployments and StatefulSets of the namespace. */
+    List<KubeObject> workloads() {
+        return KubeObject.in(json("get", "deployments,statefulsets"));
+    }
+
+    /** All objects of a kind; none if the login has no right to list them. */
+    List<KubeObject> listIfAllowed(String kind) {
+        var program = program("get", kind, "-o", "json");
+        var result = run(program);
+        if (result.succeeded()) {
+            return KubeObject.in(json(program, result));
+        }
+        if (result.errors().contains("(Forbidden)")) {
+            return List.of();
+        }
+        throw failure(program, result);
+    }
+
+    /** Uses server-side apply, because kubectl confuses TCP and UDP ports of the same number. */
+    List<KubeObject> apply(List<KubeObject> objects) {
+        return exchange(objects, "apply", "--server-side", "--force-conflicts", "-f", "-");
+    }
+
+    /** Fails if {@link #apply} would. */
+    void validate(List<KubeObject> objects) {
+        exchange(
+                objects,
+                "apply",
+                "--server-side",
+                "--force-conflicts",
+                "--dry-run=server",
+                "-f",
+                "-");
+    }
+
+    private List<KubeObject> exchange(List<KubeObject> objects, String... arguments) {
+        if (objects.isEmpty()) {
+            return List.of();
+        }
+        var program = program(arguments).with(List.of("-o", "json"));
+        var printed =
+                KubeObject.in(
+                        json(program, runChecked(program, KubeObject.list(objects).compact())));
+        return objects.stream().flatMap(it -> it.findIn(printed).stream()).toList();
+    }
+
+    /** The changes that {@link #apply} would make, in the format of diff. */
+    String difference(List<KubeObject> objects) {
+        if (objects.isEmpty()) {
+            return "";
+        }
+        var program = program("diff", "--server-side", "--force-conflicts", "-f", "-");
+        var result = shell.runWithInput(program, KubeObject.list(objects).compact());
+        if (result.status() > 1) {
+            throw failure(program, result);
+        }
+        return result.output();
+    }
+
+    /**
+     * Merges a patch into an object. kubectl reads none from its input, and Windows mangles quotes
+     * in arguments.
+     */
+    void patch(KubeObject object, Json patch) {
+        try {
+            var file = Files.createTempFile("doudou-patch", ".json");
+            try {
+                Files.writeString(file, patch.compact());
+                text("patch", object.reference(), "--type=merge", "--patch-file=" + file);
+            } finally {
+                Files.delete(file);
+            }
+        } catch (IOException failure) {
+            throw new Failure("cannot write a temporary file: " + failure.getMessage(), failure);
+        }
+    }
+
+    /** Deletes objects, and waits until their pods have ended. */
+    void delete(List<KubeObject> objects, Duration timeout) {
+        var names = KubeObject.list(objects.stream().map(KubeObject::withoutContent).toList());
+        var limit = "--timeout=" + Math.max(1, timeout.toSeconds()) + "s";
+        runChecked(
+                program("delete", "-f", "-", "--ignore-not-found", "--cascade=foreground", limit),
+                names.compact());
     }
 
     /** A count in the output; 0 if it is missing, because Kubernetes omits empty values. */
@@ -179,6 +299,10 @@ public final class Kubectl {
                             + " --context=%1$s create namespace %2$s")
                     .formatted(target.context(), target.namespace());
         }
+        if (errors.contains("the object has been modified")) {
+            return "another program has changed the service meanwhile; let it finish, and run the"
+                    + " command again";
+        }
         return "'" + shortened(program) + "' failed";
     }
 
@@ -201,8 +325,12 @@ public final class Kubectl {
     }
 
     private static Json json(Program program, Output result) {
+        return json(program, result.output().isBlank() ? "{}" : result.output());
+    }
+
+    private static Json json(Program program, String output) {
         try {
-            return PARSER.parse(result.output().isBlank() ? "{}" : result.output());
+            return PARSER.parse(output);
         } catch (MalformedJsonException wrong) {
             throw new Failure(
                     "'" + program.text() + "' printed no JSON: " + wrong.getMessage(), wrong);

@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -191,8 +192,8 @@ final class ManifestText {
             comment(
                     lines,
                     "To join the cluster of other services, name their headless Services, too.");
-            var seeds = new ArrayList<>(List.of(service + "-headless"));
-            seeds.addAll(isGateway ? settings.remoteSeeds() : List.of());
+            var seeds = new LinkedHashSet<>(List.of(service + "-headless"));
+            seeds.addAll(settings.remoteSeeds());
             add(lines, "GDD_MEM_SEED", String.join(",", seeds));
         }
         for (var setting : nonSecret.entrySet()) {

@@ -10,14 +10,15 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The Secrets that the pods of a manifest need. Missing ones and missing keys are added; a value
- * that the cluster has is never changed. Values go to the standard input of {@code kubectl},
- * because other local users can read command lines.
+ * that the cluster has is replaced only on request. Values go to the standard input of {@code
+ * kubectl}, because other local users can read command lines.
  */
 final class PodSecrets {
 
@@ -34,16 +35,17 @@ final class PodSecrets {
     private final Path file;
     private final String service;
     private final PodSettings settings;
+    private final Set<String> replaced;
     private final ManifestSettings manifest;
     private final Kubectl kubectl;
     private final Terminal terminal;
 
     /**
-     * Keys to add to a Secret.
+     * Keys to write into a Secret.
      *
      * @param existing the Secret in the cluster; without members if there is none
      */
-    record Addition(String name, Json existing, Map<String, String> values) {
+    record Change(String name, Json existing, Map<String, String> values) {
 
         boolean isNew() {
             return existing.members().isEmpty();
@@ -51,6 +53,15 @@ final class PodSecrets {
 
         boolean had(String key) {
             return existing.at("data").members().containsKey(key);
+        }
+
+        String present(String key) {
+            return new KubeObject(existing).secretValue(key);
+        }
+
+        boolean isForeign() {
+            return !isNew()
+                    && !existing.at("metadata", "labels", MANAGED_BY).text().equals("doudou");
         }
 
         boolean has(String key) {
@@ -65,56 +76,69 @@ final class PodSecrets {
     }
 
     PodSecrets(
-            Path file, String service, PodSettings settings, Kubectl kubectl, Terminal terminal) {
+            Path file,
+            String service,
+            PodSettings settings,
+            Set<String> replaced,
+            Kubectl kubectl,
+            Terminal terminal) {
         this.file = file;
         this.service = service;
         this.settings = settings;
+        this.replaced = new TreeSet<>(replaced);
         this.manifest = ManifestSettings.read(file);
         this.kubectl = kubectl;
         this.terminal = terminal;
     }
 
     /**
-     * What the cluster lacks.
+     * The values that the cluster lacks, and those to replace. Warns of others that differ.
      *
      * @param running the manifest's objects that exist in the cluster
      * @throws Failure if a needed value is unknown, a protection would be missing, or new nodes
      *     could not gossip with the running ones
      */
-    List<Addition> missing(Json running) {
+    List<Change> changes(List<KubeObject> running) {
         var own = own();
-        new Protections(settings, manifest, file).require(service, own::has);
-        var additions = new ArrayList<Addition>();
-        if (!own.values().isEmpty() || (own.isNew() && manifest.requiresSecret(service))) {
-            additions.add(own);
-        }
         var usesShared = manifest.requiredKeys(GOSSIP).contains(KEY);
-        if (usesShared) {
-            Optional.of(shared()).filter(it -> !it.values().isEmpty()).ifPresent(additions::add);
+        var shared = usesShared ? shared() : new Change(GOSSIP, Json.object(), Map.of());
+        replaced.forEach(key -> replace(usesShared && key.equals(KEY) ? shared : own, key));
+        new Protections(settings, manifest, file).require(service, own::has);
+        var changes = new ArrayList<Change>();
+        if (!own.values().isEmpty() || (own.isNew() && manifest.requiresSecret(service))) {
+            changes.add(own);
         }
+        if (!shared.values().isEmpty()) {
+            changes.add(shared);
+        }
+        List.of(own, shared).forEach(this::warnOfDifferences);
         if (manifest.sets("GDD_MEM_SEED") && isRunningWithoutNamedKey(running)) {
             checkKeyChange(own, usesShared);
         }
-        return additions;
+        return changes;
     }
 
-    private Addition own() {
+    private Change own() {
         var required = manifest.requiredKeys(service);
-        if (required.isEmpty() && !manifest.importsSecret()) {
-            return new Addition(service, Json.object(), Map.of());
+        if (required.isEmpty() && !manifest.importsSecret() && replaced.isEmpty()) {
+            return new Change(service, Json.object(), Map.of());
         }
-        var secret = new Addition(service, existing(service), new TreeMap<>());
+        var secret = new Change(service, existing(service), new TreeMap<>());
         if (secret.isNew()) {
-            settings.shipped().keySet().stream()
-                    .filter(name -> settings.looksSecret(name) && !manifest.sets(name))
-                    .forEach(name -> secret.values().put(name, settings.value(name)));
+            imported().forEach(name -> secret.values().put(name, settings.value(name)));
         }
         required.stream().filter(key -> !secret.had(key)).forEach(key -> add(secret, key));
         return secret;
     }
 
-    private Addition shared() {
-        var secret = new Addition(GOSSIP, existing(GOSSIP), new TreeMap<>());
+    /** The secrets of the profile that reach the pods without being named in the manifest. */
+    private Stream<String> imported() {
+        return settings.shipped().keySet().stream()
+                .filter(name -> settings.looksSecret(name) && !manifest.sets(name));
+    }
+
+    private Change shared() {
+        var secret = new Change(GOSSIP, existing(GOSSIP), new TreeMap<>());
         if (!secret.had(KEY)) {
             add(secret, KEY);
         }
@@ -125,9 +149,50 @@ final class PodSecrets {
         return kubectl.json("get", "secret", name, "--ignore-not-found");
     }
 
-    private void add(Addition secret, String key) {
-        var manager = secret.existing().at("metadata", "labels", MANAGED_BY).text();
-        if (!secret.isNew() && !manager.equals("doudou")) {
+    private void replace(Change secret, String key) {
+        if (secret.isForeign()) {
+            throw new Failure(
+                    "doudou did not create the Secret %s; change %s there, and deploy again"
+                            .formatted(secret.name(), key));
+        }
+        if (!secret.has(key) && (!manifest.importsSecret() || manifest.sets(key))) {
+            throw new Failure(
+                    "the pods do not take %s from the Secret %s; see %s"
+                            .formatted(key, secret.name(), file.getFileName()));
+        }
+        if (settings.isUnusable(key) && !key.equals(PodSettings.MANAGE_PASS)) {
+            throw new Failure(
+                    "%s has no new value that pods can use; set it in the environment or in the profile"
+                            .formatted(key));
+        }
+        add(secret, key);
+        var isSame = secret.values().remove(key, secret.present(key));
+        if (key.equals(KEY) && secret.had(KEY) && !isSame) {
+            GossipKeyRotation.check(
+                    new KubeObject(secret.existing()), settings.value(KEY), kubectl);
+        }
+    }
+
+    private void warnOfDifferences(Change secret) {
+        if (secret.isNew() || secret.isForeign()) {
+            return;
+        }
+        var keys = new TreeSet<>(secret.existing().at("data").members().keySet());
+        if (secret.name().equals(service)) {
+            imported().forEach(keys::add);
+        }
+        keys.removeAll(secret.values().keySet());
+        keys.removeIf(
+                key -> settings.isUnusable(key) || settings.value(key).equals(secret.present(key)));
+        if (!keys.isEmpty()) {
+            terminal.warning(
+                    "the Secret %s differs from your settings, and stays as it is; to send your values: doudou svc deploy --replace-secret %s"
+                            .formatted(secret.name(), String.join(",", keys)));
+        }
+    }
+
+    private void add(Change secret, String key) {
+        if (secret.isForeign()) {
             throw new Failure(
                     "the pods need %s, and the Secret %s, which doudou did not create, lacks it; add it there"
                             .formatted(key, secret.name()));
@@ -163,12 +228,13 @@ final class PodSecrets {
     }
 
     /** Whether there are nodes, and neither their environment nor a ConfigMap names a key. */
-    private static boolean isRunningWithoutNamedKey(Json running) {
-        return !Workload.in(running).isEmpty() && !running.compact().contains('"' + KEY + '"');
+    private static boolean isRunningWithoutNamedKey(List<KubeObject> running) {
+        return !Workload.in(running).isEmpty()
+                && !KubeObject.list(running).compact().contains('"' + KEY + '"');
     }
 
     /** In a rolling update old and new nodes meet, and must be able to read each other's gossip. */
-    private void checkKeyChange(Addition own, boolean usesShared) {
+    private void checkKeyChange(Change own, boolean usesShared) {
         if (own.had(KEY) && usesShared) {
             throw new Failure(
                     "the running nodes have the gossip key of the Secret %s; name it in place of %s in %s"
@@ -198,25 +264,24 @@ final class PodSecrets {
                                 + " calls");
     }
 
-    /** Creates or extends the Secret. */
-    void apply(Addition addition) {
+    /** Creates or changes the Secret. */
+    void apply(Change change) {
         var secret = Json.object();
-        if (addition.isNew()) {
+        if (change.isNew()) {
             var labels = Json.object().put(MANAGED_BY, "doudou");
             // svc shutdown removes the Secrets with the service's label; others need the shared
             // one.
-            labels.putIfNotEmpty("app", addition.name().equals(service) ? service : "");
+            labels.putIfNotEmpty("app", change.name().equals(service) ? service : "");
             secret.put("apiVersion", "v1").put("kind", "Secret");
-            secret.put(
-                    "metadata", Json.object().put("name", addition.name()).put("labels", labels));
+            secret.put("metadata", Json.object().put("name", change.name()).put("labels", labels));
         } else {
-            secret.putAll(addition.existing());
+            secret.putAll(change.existing());
         }
         var values = Json.object();
-        addition.values().forEach(values::put);
+        change.values().forEach(values::put);
         secret.put("stringData", values);
-        var verb = addition.isNew() ? "create" : "replace";
+        var verb = change.isNew() ? "create" : "replace";
         kubectl.runChecked(kubectl.program(verb, "-f", "-"), secret.compact());
-        terminal.done(addition.toString());
+        terminal.done(change.toString());
     }
 }

@@ -84,6 +84,7 @@ final class Protections {
      * @param isInSecret whether the Secret that the pods import has a setting
      */
     void require(String service, Predicate<String> isInSecret) {
+        requireProbesWithTls(service, isInSecret);
         var active = active();
         if (active.isEmpty()) {
             return;
@@ -105,6 +106,22 @@ final class Protections {
                     "a protection that the service has here would be missing in the cluster: "
                             + String.join(", ", missing),
                     advice(missing));
+        }
+    }
+
+    /**
+     * A probe without a scheme speaks plain HTTP, so no pod with a certificate would become ready.
+     */
+    private void requireProbesWithTls(String service, Predicate<String> isInSecret) {
+        if (!manifest.sets(CERTIFICATE) && !isInSecret.test(CERTIFICATE)) {
+            return;
+        }
+        var pods = new ContainerSettings(manifest, file, service, isInSecret);
+        var probes = pods.probesWithoutScheme();
+        if (!probes.isEmpty() && !pods.get(CERTIFICATE).stream().allMatch(new Text("")::equals)) {
+            throw new Failure(
+                    "the pods get a certificate, so their probes would fail; in %s, add \"scheme: HTTPS\" to the httpGet of %s"
+                            .formatted(file.getFileName(), String.join(", ", probes)));
         }
     }
 
@@ -181,7 +198,7 @@ final class Protections {
         var lines = new ArrayList<String>();
         if (Files.exists(file)) {
             lines.add(
-                    "  Add it to the ConfigMap in %s, or to the Secret if it is secret."
+                    "  Add it to the ConfigMap in %s, or to the Secret if it is secret: doudou svc deploy --replace-secret NAME"
                             .formatted(file.getFileName()));
         } else if (missing.stream().anyMatch(settings.local()::contains)) {
             lines.add(
@@ -219,6 +236,14 @@ final class Protections {
                 warnings,
                 "%s does not set %s; add it there, or name it in a comment to leave it out",
                 names.stream().filter(this::isLeftOut));
+        if (manifest.sets("GDD_MEM_SEED")) {
+            warn(
+                    warnings,
+                    "GDD_MEM_SEED in %s lacks %s; add it there, or name it in a comment to leave it"
+                            + " out",
+                    settings.remoteSeeds().stream()
+                            .filter(seed -> !manifest.text().contains(seed)));
+        }
         return warnings;
     }
 

@@ -7,9 +7,11 @@ import io.doudou.codec.tree.Json;
 import io.doudou.time.Ticker;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -33,25 +35,31 @@ final class Rollout {
         this.timeout = timeout;
     }
 
+    Duration timeout() {
+        return timeout;
+    }
+
     /**
-     * Blocks until all nodes are new and ready.
+     * Blocks until all nodes are new and ready, and the old ones have ended.
      *
+     * @param canUndo whether a failure advises {@code --undo}
      * @throws Failure when one cannot start, or it takes too long
      */
-    void await(String reference) throws InterruptedException {
+    void await(KubeObject applied, boolean canUndo) throws InterruptedException {
         var deadline = ticker.nanos() + timeout.toNanos();
-        var workload = fetch(reference);
+        var workload = fetch(applied);
         while (!workload.isComplete()) {
             int done = workload.readyReplicas();
             try (var step = terminal.step(progress(workload, done + 1))) {
                 while (!workload.isComplete() && workload.readyReplicas() <= done) {
-                    checkForFailure(workload, deadline);
+                    checkForFailure(workload, deadline, canUndo);
                     ticker.sleep(POLL_INTERVAL);
-                    workload = fetch(reference);
+                    workload = fetch(applied);
                 }
                 step.done();
             }
         }
+        awaitOldPods(workload, deadline);
         terminal.done(
                 "%s runs on %d of %2$d nodes"
                         .formatted(workload.name(), workload.desiredReplicas()));
@@ -62,18 +70,62 @@ final class Rollout {
                 .formatted(Math.min(next, workload.desiredReplicas()), workload.desiredReplicas());
     }
 
-    private Workload fetch(String reference) {
-        return new Workload(kubectl.json("get", reference));
+    /**
+     * The status does not count pods that are stopping, which still work with their old settings.
+     */
+    private void awaitOldPods(Workload workload, long deadline) throws InterruptedException {
+        if (!hasStoppingPod(workload)) {
+            return;
+        }
+        try (var step = terminal.step("Stopping the old nodes")) {
+            do {
+                if (ticker.nanos() - deadline >= 0) {
+                    throw new Failure(
+                            "old nodes of %s are still stopping after %d s; raise --timeout"
+                                    .formatted(workload.name(), timeout.toSeconds()));
+                }
+                ticker.sleep(POLL_INTERVAL);
+            } while (hasStoppingPod(workload));
+            step.done();
+        }
     }
 
-    private void checkForFailure(Workload workload, long deadline) {
+    /**
+     * The timestamp is the end of the grace period. A pod of a lost machine is listed long after
+     * it.
+     */
+    private boolean hasStoppingPod(Workload workload) {
+        return KubeObject.in(kubectl.json("get", "pods", "--selector=" + workload.selector()))
+                .stream()
+                .map(pod -> pod.json().at("metadata", "deletionTimestamp").text())
+                .anyMatch(end -> !end.isEmpty() && Instant.parse(end).isAfter(ticker.now()));
+    }
+
+    private Workload fetch(KubeObject applied) {
+        var live = new KubeObject(kubectl.json("get", applied.reference()));
+        if (!images(live).equals(images(applied))
+                || !SettingsStamp.of(live).equals(SettingsStamp.of(applied))) {
+            throw new Failure(
+                    "another program has changed the %s during the rollout; let it finish, and run the command again"
+                            .formatted(applied));
+        }
+        return new Workload(live.json());
+    }
+
+    private static List<Json> images(KubeObject workload) {
+        return workload.podSpec().at("containers").elements().stream()
+                .map(it -> it.at("image"))
+                .toList();
+    }
+
+    private void checkForFailure(Workload workload, long deadline, boolean canUndo) {
         var isOver = workload.isStuck() || ticker.nanos() - deadline >= 0;
         var worst =
                 newPods(workload)
                         .flatMap(pod -> PodDiagnosis.of(pod).stream())
                         .max(Comparator.comparing(PodDiagnosis::severity));
         if (worst.isPresent() && (isOver || worst.get().severity() == Severity.FINAL)) {
-            throw failure(worst.get());
+            throw failure(worst.get(), canUndo);
         }
         if (isOver) {
             throw timeoutFailure(workload);
@@ -92,9 +144,11 @@ final class Rollout {
                 .filter(pod -> workload.isNew(pod, objects));
     }
 
-    private Failure failure(PodDiagnosis diagnosis) {
+    private Failure failure(PodDiagnosis diagnosis, boolean canUndo) {
         var details = new ArrayList<>(diagnosis.details(kubectl));
-        details.add("  Back to the version before this one: doudou svc deploy --undo");
+        if (canUndo) {
+            details.add("  Back to the last revision that worked: doudou svc deploy --undo");
+        }
         return new Failure(diagnosis.message(), details);
     }
 

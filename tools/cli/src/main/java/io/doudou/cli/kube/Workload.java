@@ -11,26 +11,14 @@ import java.util.stream.Collectors;
  */
 record Workload(Json json) {
 
-    private static final List<String> KINDS = List.of("Deployment", "StatefulSet");
+    static final String REVISION = "deployment.kubernetes.io/revision";
 
-    private static final String REVISION = "deployment.kubernetes.io/revision";
-
-    /** The workloads in a list or single object that kubectl printed. */
-    static List<Workload> in(Json objects) {
-        return objects(objects).stream()
-                .filter(object -> KINDS.contains(object.at("kind").text()))
-                .map(Workload::new)
+    /** The workloads among these objects. */
+    static List<Workload> in(List<KubeObject> objects) {
+        return objects.stream()
+                .filter(KubeObject::isWorkload)
+                .map(it -> new Workload(it.json()))
                 .toList();
-    }
-
-    /** kubectl prints one object as itself, and several as a list. */
-    static List<Json> objects(Json printed) {
-        if (printed.members().isEmpty()) {
-            return List.of();
-        }
-        return printed.at("kind").text().equals("List")
-                ? printed.at("items").elements()
-                : List.of(printed);
     }
 
     boolean isStatefulSet() {
@@ -47,7 +35,7 @@ record Workload(Json json) {
     }
 
     /** The generation, which increases with each change of the spec. */
-    int generation() {
+    private int generation() {
         return Kubectl.number(json.at("metadata", "generation"));
     }
 
@@ -96,6 +84,10 @@ record Workload(Json json) {
      * @param objects the pods, and for a Deployment its ReplicaSets
      */
     boolean isNew(Json pod, List<Json> objects) {
+        if (!isObserved()) {
+            // The revision is still that of the attempt before, whose pods may have failed.
+            return false;
+        }
         var labels = pod.at("metadata", "labels");
         if (isStatefulSet()) {
             var revision = json.at("status", "updateRevision").text();

@@ -7,6 +7,8 @@ metadata:
     app: ${service}
 spec:
   maxUnavailable: 1
+  # Nodes that are not ready do not hold it up.
+  unhealthyPodEvictionPolicy: AlwaysAllow
   selector:
     matchLabels:
       app: ${service}

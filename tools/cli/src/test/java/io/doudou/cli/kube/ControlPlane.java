@@ -26,11 +26,11 @@ import java.util.stream.Stream;
  * The real API server of Kubernetes with its controllers and etcd, on free ports of this machine.
  * The cluster has one machine, without a kubelet: {@link #run} marks pods as running.
  */
-final class ControlPlane implements AutoCloseable {
+public final class ControlPlane implements AutoCloseable {
 
-    private static final RequiredTool SERVER =
-            new RequiredTool("kubernetes-server", "dev/kubernetes");
-    private static final RequiredTool ETCD = new RequiredTool("etcd", "dev/kubernetes");
+    private static final RequiredTool SERVER = RequiredTool.conda("kube-apiserver");
+    private static final RequiredTool CONTROLLERS = RequiredTool.conda("kube-controller-manager");
+    private static final RequiredTool ETCD = new RequiredTool("etcd", "dev/tools");
     private static final RequiredTool KUBECTL = RequiredTool.conda("kubectl");
 
     private static final Duration READY_TIMEOUT = Duration.ofSeconds(60);
@@ -73,17 +73,17 @@ final class ControlPlane implements AutoCloseable {
     private Process server;
 
     /** Starts all of it in an empty folder, and waits until it is ready. */
-    ControlPlane(Path folder) {
+    public ControlPlane(Path folder) {
         this.folder = folder;
         this.program = SERVER.require().toString();
+        var controllersProgram = CONTROLLERS.require().toString();
         var etcdProgram = ETCD.require().toString();
         this.kubectl = KUBECTL.require().toString();
         prepare();
         this.etcd = start("etcd", etcdCommand(etcdProgram));
         startServer();
         kubectl("create", "-f", write("machine.json", MACHINE).toString());
-        var configuration = folder.resolve("config").toString();
-        this.controllers = start("controllers", List.of(program, "controllers", configuration));
+        this.controllers = start("controllers", controllersCommand(controllersProgram));
     }
 
     private void prepare() {
@@ -119,9 +119,9 @@ final class ControlPlane implements AutoCloseable {
     private List<String> serverCommand() {
         return List.of(
                 program,
-                "apiserver",
                 "--etcd-servers=http://127.0.0.1:" + etcdPort,
                 "--bind-address=127.0.0.1",
+                "--advertise-address=127.0.0.1",
                 "--secure-port=" + port,
                 "--cert-dir=" + certificate().getParent(),
                 "--service-cluster-ip-range=10.0.0.0/24",
@@ -133,6 +133,17 @@ final class ControlPlane implements AutoCloseable {
                 "--disable-admission-plugins=ServiceAccount",
                 "--endpoint-reconciler-type=none",
                 "--allow-privileged=true");
+    }
+
+    private List<String> controllersCommand(String controllersProgram) {
+        return List.of(
+                controllersProgram,
+                "--kubeconfig=" + folder.resolve("config"),
+                "--leader-elect=false",
+                "--secure-port=0",
+                "--kube-api-qps=1000",
+                "--kube-api-burst=1000",
+                "--controllers=deployment,replicaset,statefulset,endpointslice,disruption,garbagecollector");
     }
 
     /** The URL of the API server. */
@@ -191,20 +202,27 @@ final class ControlPlane implements AutoCloseable {
     }
 
     /** Runs kubectl as the administrator and returns its output; throws if it fails. */
-    String kubectl(String... arguments) {
+    public String kubectl(String... arguments) {
         var result = runKubectl(arguments);
         assertThat(result.status()).as("kubectl %s: %s", List.of(arguments), result).isZero();
         return result.output().strip();
     }
 
-    /** Uses only this cluster's configuration, so that kubectl reaches no other. */
     private Output runKubectl(String... arguments) {
-        var command =
-                Program.in(folder, kubectl)
-                        .with(List.of(arguments))
-                        .with("KUBECONFIG", folder.resolve("config").toString())
-                        .with("HOME", folder.toString());
-        return Shell.system().runWithInput(command, "");
+        return Shell.system()
+                .runWithInput(
+                        connected(Program.in(folder, "kubectl").with(List.of(arguments))), "");
+    }
+
+    /** A call of kubectl with only this cluster's configuration, so that it reaches no other. */
+    public Program connected(Program call) {
+        assertThat(call.command().getFirst()).isEqualTo("kubectl");
+        return Program.in(call.folder(), kubectl)
+                .with(call.command().subList(1, call.command().size()))
+                .with("KUBECONFIG", folder.resolve("config").toString())
+                .with("HOME", folder.toString())
+                // So short a run needs no garbage collection.
+                .with("GOGC", "off");
     }
 
     private Process start(String name, List<String> command) {

@@ -25,14 +25,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
-/**
- * The files of {@code doudou svc push} and the registry, with a real API server. Its build takes
- * minutes: {@code dev/kubernetes} does it, and runs these tests.
- */
+/** The files of {@code doudou svc push} and the registry, with a real API server. */
 @Timeout(180)
-@Tag("long")
+@Tag("system")
 class ControlPlaneTest {
 
     private static final String SERVICE = "usersvc";
@@ -44,7 +40,6 @@ class ControlPlaneTest {
     @TempDir private Path folder;
 
     @BeforeAll
-    @Timeout(value = 10, unit = TimeUnit.MINUTES)
     static void start() {
         cluster = new ControlPlane(server);
     }

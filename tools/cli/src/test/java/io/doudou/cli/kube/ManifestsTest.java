@@ -98,6 +98,24 @@ class ManifestsTest {
                 .contains("GDD_MEM_SEED", "front_statefulset.yaml");
     }
 
+    @Test
+    void theSeedsOfTheProfileAreShippedAndLaterOnesAreNamed() throws IOException {
+        Files.writeString(
+                folder.resolve(".env"), "GDD_MODE=micro\nGDD_MEM_SEED=localhost,orders-headless\n");
+        assertThat(ProjectManifests.push(folder, Map.of())).isEmpty();
+        assertThat(Manifests.statefulSet(folder, "usersvc"))
+                .content()
+                .contains("GDD_MEM_SEED: \"usersvc-headless,orders-headless\"");
+
+        Files.writeString(
+                folder.resolve(".env"),
+                "GDD_MODE=micro\nGDD_MEM_SEED=orders-headless,stock-headless\n");
+        assertThat(ProjectManifests.push(folder, Map.of()))
+                .singleElement()
+                .asString()
+                .contains("lacks stock-headless;");
+    }
+
     private List<Written> writeGateway() throws IOException {
         Files.writeString(
                 folder.resolve(".env"),

@@ -1,0 +1,68 @@
+package io.doudou.cli.kube;
+
+import io.doudou.cli.project.Failure;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * The objects of a manifest. kubectl parses the file, because its YAML is of version 1.1, in which
+ * {@code 0400} and {@code yes} mean something else than for other parsers.
+ */
+record ManifestFile(Path path, List<KubeObject> objects) {
+
+    /** Reads a file, without a call to the cluster. */
+    static ManifestFile read(Path path, Kubectl kubectl) {
+        var objects = KubeObject.in(kubectl.parse(path));
+        if (objects.isEmpty()) {
+            throw new Failure(
+                    path.getFileName() + " has no objects; delete it, and run doudou svc push");
+        }
+        return new ManifestFile(path, objects);
+    }
+
+    /** The namespace that the first workload names. */
+    Optional<String> namespace() {
+        return objects.stream()
+                .filter(KubeObject::isWorkload)
+                .findFirst()
+                .map(ManifestFile::namespaceOf)
+                .filter(name -> !name.isEmpty());
+    }
+
+    /** Stops if an object names another namespace. */
+    void requireNamespace(String namespace) {
+        for (var object : objects) {
+            var own = namespaceOf(object);
+            if (!own.isEmpty() && !own.equals(namespace)) {
+                throw new Failure(
+                        "%s in %s names the namespace %s, but the service goes to %s; change the file or --namespace"
+                                .formatted(object, path.getFileName(), own, namespace));
+            }
+        }
+    }
+
+    private static String namespaceOf(KubeObject object) {
+        return object.json().at("metadata", "namespace").text();
+    }
+
+    /**
+     * The name under which the cluster knows these objects. Files that describe the service itself
+     * replace each other; any other file, such as that of a worker, has objects of its own.
+     */
+    String owner(String service) {
+        var name = String.valueOf(path.getFileName()).replaceFirst("\\.\\w+$", "");
+        if (name.matches(service + "_(deployment|statefulset)")
+                || objects.stream().anyMatch(it -> it.isWorkload() && it.name().equals(service))) {
+            return service;
+        }
+        // Not the file's name, which may change, or be the same in two folders.
+        var first =
+                objects.stream()
+                        .filter(KubeObject::isWorkload)
+                        .findFirst()
+                        .orElse(objects.getFirst());
+        return service + "." + first.reference().replaceAll("[^a-z0-9]+", "-");
+    }
+}

@@ -1,0 +1,79 @@
+package io.doudou.cli.kube;
+
+import io.doudou.codec.tree.Json;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * An annotation of the pod template with the versions of the ConfigMaps and Secrets that the pods
+ * read. Kubernetes thus replaces every pod that may have started with other settings.
+ *
+ * <p>A hash of the values would miss a pod that has started between a change and its reversal, and
+ * would let readers of the pod guess at passwords.
+ */
+final class SettingsStamp {
+
+    private static final String[] PATH = {
+        "spec", "template", "metadata", "annotations", "doudou.io/settings"
+    };
+
+    private SettingsStamp() {}
+
+    /** The ConfigMaps and Secrets that the pods of these objects get as variables or files. */
+    static List<KubeObject> sources(List<KubeObject> objects) {
+        return objects.stream()
+                .filter(KubeObject::isWorkload)
+                .flatMap(it -> sourcesIn("", it.podSpec()))
+                .filter(it -> !it.name().isEmpty())
+                .distinct()
+                .sorted(Comparator.comparing(KubeObject::reference))
+                .toList();
+    }
+
+    private static Stream<KubeObject> sourcesIn(String field, Json value) {
+        var name = value.at(value.has("secretName") ? "secretName" : "name").text();
+        return switch (field) {
+            case "configMap", "configMapRef", "configMapKeyRef" ->
+                    Stream.of(KubeObject.named("v1", "ConfigMap", name));
+            case "secret", "secretRef", "secretKeyRef" ->
+                    Stream.of(KubeObject.named("v1", "Secret", name));
+            default ->
+                    Stream.concat(
+                            value.elements().stream().flatMap(it -> sourcesIn("", it)),
+                            value.members().entrySet().stream()
+                                    .flatMap(it -> sourcesIn(it.getKey(), it.getValue())));
+        };
+    }
+
+    /** Gives each workload the stamp of the settings that the cluster has now. */
+    static List<KubeObject> stamped(List<KubeObject> objects, Kubectl kubectl) {
+        var live = kubectl.get(sources(objects));
+        return objects.stream()
+                .map(it -> it.isWorkload() ? it.with(stamp(it, live), PATH) : it)
+                .toList();
+    }
+
+    private static Json stamp(KubeObject workload, List<KubeObject> live) {
+        return Json.of(
+                sources(List.of(workload)).stream()
+                        .flatMap(source -> source.findIn(live).stream())
+                        .map(SettingsStamp::version)
+                        .collect(Collectors.joining(",")));
+    }
+
+    static String of(KubeObject workload) {
+        return workload.json().at(PATH).text();
+    }
+
+    /** Whether a workload was deployed with the present version of a ConfigMap or Secret. */
+    static boolean isCurrent(KubeObject workload, KubeObject source) {
+        return List.of(of(workload).split(",")).contains(version(source));
+    }
+
+    private static String version(KubeObject source) {
+        return source.reference() + "@" + source.json().at("metadata", "resourceVersion").text();
+    }
+}
