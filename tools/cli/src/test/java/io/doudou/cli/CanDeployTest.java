@@ -201,6 +201,7 @@ class CanDeployTest {
         var kubectl =
                 new FakeKubectl(project.resolveSibling("bin"))
                         .stub("config view", "{\"current-context\": \"shop\"}")
+                        .stub("annotate --local", "{\"kind\": \"Deployment\"},")
                         .stub("get pods", "{\"items\": [{\"metadata\": {\"name\": \"orders-0\"}}]}")
                         .stub("get configmap", "{\"data\": {\"GDD_MANAGE_USER\": \"ada\"}}")
                         .stub(

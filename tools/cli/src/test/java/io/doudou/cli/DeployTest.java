@@ -335,6 +335,30 @@ class DeployTest {
     }
 
     @Test
+    void secretsInFilesAreShippedAsPathsAndNotHiddenByGeneratedOnes() throws IOException {
+        var file =
+                regenerate(
+                        "GDD_MANAGE_PASS=mine\n"
+                                + "GDD_MANAGE_PASS_FILE=/run/pass\n"
+                                + "GDD_MEM_KEY_FILE=/run/key\n");
+        kubectl.stub("get secret usersvc", "", secret("GDD_MANAGE_PASS"));
+        assertThat(file)
+                .content()
+                .contains("GDD_MANAGE_PASS_FILE: \"/run/pass\"", "GDD_MANAGE_USER:")
+                .doesNotContain("secretKeyRef");
+
+        deployAgain();
+        assertThat(kubectl.input()).doesNotContain("stringData");
+        assertThat(doudou("svc", "deploy")).contains("do not read GDD_MANAGE_PASS_FILE");
+
+        Files.writeString(
+                folder.resolve(".env"),
+                "GDD_LOGIN_API_KEYS_FILE=/run/keys\n",
+                StandardOpenOption.APPEND);
+        assertThat(doudou("svc", "deploy")).contains("missing in the cluster: GDD_LOGIN_API_KEYS");
+    }
+
+    @Test
     void probesWithoutTlsAreRefusedForPodsWithACertificate() throws IOException {
         var file = regenerate("");
         Files.writeString(

@@ -149,6 +149,14 @@ class DeployToClusterTest {
         assertThat(orders.objects()).isEmpty();
     }
 
+    @Test
+    void aSettingThatAnEarlierReleaseKeptIsNotDroppedUnasked() {
+        deployAsEarlierRelease();
+        orders.kubectl("set env deployment/orders GDD_LOGIN_DEFAULT=nobody");
+
+        assertThat(orders.fails("deploy")).contains("the file lacks: GDD_LOGIN_DEFAULT;");
+    }
+
     /** The calls of releases up to 0.2.0. */
     private void deployAsEarlierRelease() {
         orders.kubectl(
@@ -310,6 +318,12 @@ class DeployToClusterTest {
         orders.succeeds("shutdown --yes -k more.yaml");
 
         assertThat(orders.objects()).isEqualTo(objects);
+
+        var whole = Files.readString(folder.resolve("orders/orders_deployment.yaml"));
+        Files.writeString(
+                folder.resolve("orders/part.yaml"), whole.substring(whole.lastIndexOf("---")));
+        orders.succeeds("deploy -k part.yaml");
+        assertThat(orders.objects()).containsAll(objects);
     }
 
     @Test

@@ -78,7 +78,7 @@ record ImageSpec(
             var option = rest.remove();
             switch (option) {
                 case "--tag" -> tags.add(rest.remove());
-                case "--platform" -> platforms.add(rest.remove());
+                case "--platform" -> platforms.add(platform(rest.remove()));
                 case "--layer" ->
                         layers.add(new Layer(rest.remove(), Path.of(rest.remove()), rest.remove()));
                 case "--entrypoint" -> entrypoint.add(rest.remove());
@@ -118,6 +118,20 @@ record ImageSpec(
     boolean isInTargetRegistry(String image) throws InvalidImageReferenceException {
         var registry = ImageReference.parse(image).getRegistry();
         return registry.equals(ImageReference.parse(target).getRegistry());
+    }
+
+    /**
+     * Jib cannot name the variant of a CPU, so only the one that goes without saying is accepted.
+     */
+    private static String platform(String name) {
+        var plain = name.replaceFirst("(?<=/arm64)/v8$|(?<=/amd64)/v1$", "");
+        if (!plain.matches("[a-z0-9]+/[a-z0-9]+")) {
+            throw new IllegalArgumentException(
+                    "cannot build for the platform '"
+                            + name
+                            + "'; name it as OS/CPU without a variant, such as linux/arm64");
+        }
+        return plain;
     }
 
     private static String password(Map<String, String> variables) {

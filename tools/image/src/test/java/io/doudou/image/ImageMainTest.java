@@ -218,6 +218,19 @@ class ImageMainTest {
         }
 
         @Test
+        void theUsualVariantOfACpuIsNoPartOfItsNameAndOthersAreRefused() throws Exception {
+            assertThat(push(registry.port(), "variant", "--platform", "linux/arm64/v8"))
+                    .as(out::toString)
+                    .isZero();
+            assertThat(text("variant/manifests/v1")).contains("\"arm64\"");
+
+            for (var wrong : List.of("linux/arm/v7", "arm64")) {
+                assertThat(push(registry.port(), "variant", "--platform", wrong)).isOne();
+                assertThat(out.toString()).contains("cannot build for the platform '" + wrong);
+            }
+        }
+
+        @Test
         void anOfficialImageIsExtendedForEachOfItsPlatforms() throws Exception {
             new PublishedBase(registry, "library/eclipse-temurin").push("25-jre", Compression.GZIP);
             var arguments = arguments(registry.port(), "extended");

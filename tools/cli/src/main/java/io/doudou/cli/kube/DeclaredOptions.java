@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Finds the options that a program and its libraries declare as constants. Only classes with such a
@@ -48,6 +49,15 @@ public final class DeclaredOptions {
             throw new Failure("cannot read the options of the service: " + broken, broken);
         }
         options.plain.removeAll(options.secret);
+        // The path of a file with a secret or a user's name is no secret.
+        var inFiles =
+                Stream.concat(
+                        options.secret.stream(),
+                        options.plain.stream().filter(it -> it.endsWith("_USER")));
+        options.plain.addAll(
+                inFiles.map(it -> it + PodSettings.FILE)
+                        .filter(it -> !options.secret.contains(it))
+                        .toList());
         return Set.copyOf(options.plain);
     }
 

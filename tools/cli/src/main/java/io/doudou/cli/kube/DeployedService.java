@@ -102,6 +102,7 @@ public final class DeployedService {
         var plan = plan();
         if (!request.takesOver()) {
             plan.requireOwn();
+            plan.requireNoInheritedEdits();
         }
         return plan;
     }
@@ -186,8 +187,8 @@ public final class DeployedService {
         present.requireOwn();
         var workloads = workloads(present.existing());
         terminal.warning(
-                "an earlier release deployed the service, and kept no history: this goes back one"
-                        + " pod template, working or not, and keeps the settings");
+                "the release or file that deployed the service kept no history for this one: this"
+                        + " goes back one pod template, working or not, and keeps the settings");
         return workloads;
     }
 

@@ -4,6 +4,7 @@ import io.doudou.cli.project.Failure;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -48,21 +49,25 @@ record ManifestFile(Path path, List<KubeObject> objects) {
     }
 
     /**
-     * The name under which the cluster knows these objects. Files that describe the service itself
-     * replace each other; any other file, such as that of a worker, has objects of its own.
+     * The name under which the cluster knows these objects. The two generated files replace each
+     * other. Any other file may describe only a part of the service, and must not remove the rest.
      */
     String owner(String service) {
         var name = String.valueOf(path.getFileName()).replaceFirst("\\.\\w+$", "");
-        if (name.matches(service + "_(deployment|statefulset)")
-                || objects.stream().anyMatch(it -> it.isWorkload() && it.name().equals(service))) {
+        if (name.matches(service + "_(deployment|statefulset)")) {
             return service;
         }
-        // Not the file's name, which may change, or be the same in two folders.
+        // Files in two folders may have one name.
         var first =
                 objects.stream()
                         .filter(KubeObject::isWorkload)
                         .findFirst()
                         .orElse(objects.getFirst());
-        return service + "." + first.reference().replaceAll("[^a-z0-9]+", "-");
+        return service
+                + "."
+                + (first.name() + "-" + name)
+                        .toLowerCase(Locale.ROOT)
+                        .replaceAll("[^a-z0-9]+", "-")
+                        .replaceAll("^-|-$", "");
     }
 }

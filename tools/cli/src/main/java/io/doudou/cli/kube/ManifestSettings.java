@@ -38,6 +38,11 @@ record ManifestSettings(String text) {
         return value(name).isPresent() || variable.matcher(content()).find();
     }
 
+    /** Whether the manifest sets a secret, or the path of a file with it. */
+    boolean provides(String name) {
+        return sets(name) || sets(name + PodSettings.FILE);
+    }
+
     /** The first word of the setting's value in a ConfigMap. */
     Optional<String> value(String name) {
         return valueIn(content(), name);

@@ -67,6 +67,8 @@ final class ManifestText {
             secrets.add(PodSettings.DATABASE);
         }
         protectManagement();
+        secrets.removeIf(name -> nonSecret.containsKey(name + PodSettings.FILE));
+        nonSecret.keySet().removeIf(name -> name.endsWith("_USER") && settings.isFromFile(name));
         values.put("secret-optional", String.valueOf(secrets.isEmpty()));
         values.put("service", service);
         values.put("image", image);
@@ -96,7 +98,8 @@ final class ManifestText {
     private void protectManagement() {
         var shipped = settings.shipped();
         if (!shipped.containsKey(PodSettings.MANAGE_ROLE)
-                && secrets.add(PodSettings.MANAGE_PASS)
+                && (secrets.add(PodSettings.MANAGE_PASS)
+                        || settings.isFromFile(PodSettings.MANAGE_PASS))
                 && !shipped.containsKey("GDD_MANAGE_USER")) {
             nonSecret.put("GDD_MANAGE_USER", "admin");
         }
@@ -156,7 +159,9 @@ final class ManifestText {
         if (isCluster) {
             entries.add(render("gossip-environment.yaml"));
         }
-        if (isCluster && !secrets.contains(PodSettings.GOSSIP_KEY)) {
+        if (isCluster
+                && !secrets.contains(PodSettings.GOSSIP_KEY)
+                && !settings.isFromFile(PodSettings.GOSSIP_KEY)) {
             entries.add(
                     "# One key for all services of the namespace, so that they can form one"
                             + " cluster.");

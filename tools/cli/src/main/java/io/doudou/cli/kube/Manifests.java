@@ -121,9 +121,23 @@ public final class Manifests {
             var manifest = settings.isGossip() ? text.statefulSet() : text.deployment();
             new Protections(settings, new ManifestSettings(manifest), deployment(project, service))
                     .require(service, _ -> false);
-            return settings.partlyLocal().stream()
-                    .map(name -> name + " is shipped whole, with its address of this machine")
-                    .toList();
+            var warnings = new ArrayList<String>();
+            settings.partlyLocal()
+                    .forEach(
+                            name ->
+                                    warnings.add(
+                                            name
+                                                    + " is shipped whole, with its address of this"
+                                                    + " machine"));
+            settings.shipped().keySet().stream()
+                    .filter(name -> name.endsWith(PodSettings.FILE))
+                    .forEach(
+                            name ->
+                                    warnings.add(
+                                            name
+                                                    + " is shipped as a path; mount the file there,"
+                                                    + " under volumes and volumeMounts"));
+            return warnings;
         }
         var file = existing.get();
         var protections = new Protections(settings, ManifestSettings.read(file), file);

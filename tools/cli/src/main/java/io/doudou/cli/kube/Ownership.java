@@ -17,6 +17,10 @@ record Ownership(String owner) {
         return object.with(Json.of(owner), "metadata", "annotations", ANNOTATION);
     }
 
+    static boolean hasMark(KubeObject live) {
+        return !mark(live).isEmpty();
+    }
+
     boolean isMarked(KubeObject live) {
         return mark(live).equals(owner);
     }
@@ -26,16 +30,16 @@ record Ownership(String owner) {
      * by the labels of the file.
      */
     boolean owns(KubeObject live, KubeObject wanted) {
-        if (!mark(live).isEmpty()) {
-            return isMarked(live);
+        if (hasMark(live)) {
+            return isOfSameService(live);
         }
         return FieldManagers.wasApplied(live)
                 && Stream.of("app", PodSecrets.MANAGED_BY)
                         .allMatch(name -> label(live, name).equals(label(wanted, name)));
     }
 
-    /** Whether another file of the same service has deployed the object. */
-    boolean isOfSameService(KubeObject live) {
+    /** Whether any file of the same service has deployed the object. */
+    private boolean isOfSameService(KubeObject live) {
         return mark(live).replaceFirst("\\..*", "").equals(owner.replaceFirst("\\..*", ""));
     }
 

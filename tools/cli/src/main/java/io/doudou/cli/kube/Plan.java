@@ -72,7 +72,7 @@ final class Plan {
     private boolean isProvided(KubeObject object) {
         return !object.isWorkload()
                 && object.findIn(live)
-                        .filter(it -> isForeign(it) && contains(it.json(), object.json()))
+                        .filter(it -> !isOwn(it) && contains(it.json(), object.json()))
                         .isPresent();
     }
 
@@ -93,9 +93,16 @@ final class Plan {
         };
     }
 
-    /** The objects that are no longer wanted, and that no wanted pod reads. */
+    /** The objects that are no longer wanted, and that no wanted pod needs. */
     List<KubeObject> obsolete() {
-        var needed = SettingsStamp.sources(wanted);
+        var needed = new ArrayList<>(SettingsStamp.sources(wanted));
+        wanted.forEach(
+                it ->
+                        needed.add(
+                                KubeObject.named(
+                                        "v1",
+                                        "ServiceAccount",
+                                        it.podSpec().at("serviceAccountName").text())));
         return live.stream()
                 .filter(it -> !it.isIn(wanted) && !it.isIn(needed) && (isOwn(it) || isRival(it)))
                 .toList();
@@ -117,7 +124,7 @@ final class Plan {
     /** Stops if an object of another owner would be changed or deleted. */
     void requireOwn() {
         var changed = Stream.concat(toApply().stream(), obsolete().stream()).toList();
-        var foreign = live.stream().filter(it -> it.isIn(changed) && isForeign(it)).toList();
+        var foreign = live.stream().filter(it -> it.isIn(changed) && !isOwn(it)).toList();
         if (!foreign.isEmpty()) {
             throw new Failure(
                     "the cluster has objects that were not deployed for this service: "
@@ -130,13 +137,28 @@ final class Plan {
         }
     }
 
+    /**
+     * Releases up to 0.2.0 kept settings that were added by hand, so the service may depend on
+     * them.
+     */
+    void requireNoInheritedEdits() {
+        for (var object : toApply()) {
+            var names =
+                    object.findIn(live)
+                            .filter(it -> !Ownership.hasMark(it))
+                            .map(it -> FieldManagers.strayNames(it, object))
+                            .orElse(List.of());
+            if (!names.isEmpty()) {
+                throw new Failure(
+                        "the %s has settings that the file lacks: %s; add them to the file, or drop them with --take-over"
+                                .formatted(object, String.join(", ", names)));
+            }
+        }
+    }
+
     /** The objects of the cluster that this manifest has deployed, wanted or not. */
     List<KubeObject> own() {
         return live.stream().filter(this::isOwn).toList();
-    }
-
-    private boolean isForeign(KubeObject object) {
-        return !isOwn(object) && !ownership.isOfSameService(object);
     }
 
     private boolean isOwn(KubeObject object) {

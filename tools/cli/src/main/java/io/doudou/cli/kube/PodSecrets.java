@@ -112,6 +112,7 @@ final class PodSecrets {
             changes.add(shared);
         }
         List.of(own, shared).forEach(this::warnOfDifferences);
+        List.of(own, shared).forEach(this::warnOfHiddenFiles);
         if (manifest.sets("GDD_MEM_SEED") && isRunningWithoutNamedKey(running)) {
             checkKeyChange(own, usesShared);
         }
@@ -134,7 +135,7 @@ final class PodSecrets {
     /** The secrets of the profile that reach the pods without being named in the manifest. */
     private Stream<String> imported() {
         return settings.shipped().keySet().stream()
-                .filter(name -> settings.looksSecret(name) && !manifest.sets(name));
+                .filter(name -> settings.looksSecret(name) && !manifest.provides(name));
     }
 
     private Change shared() {
@@ -191,6 +192,22 @@ final class PodSecrets {
         }
     }
 
+    private void warnOfHiddenFiles(Change secret) {
+        Stream.concat(
+                        secret.existing().at("data").members().keySet().stream(),
+                        secret.values().keySet().stream())
+                .distinct()
+                .filter(
+                        key ->
+                                manifest.sets(key + PodSettings.FILE)
+                                        && (manifest.sets(key) || manifest.importsSecret()))
+                .forEach(
+                        key ->
+                                terminal.warning(
+                                        "the pods do not read %1$s_FILE while they also get %1$s from the Secret %2$s"
+                                                .formatted(key, secret.name())));
+    }
+
     private void add(Change secret, String key) {
         if (secret.isForeign()) {
             throw new Failure(
@@ -229,8 +246,10 @@ final class PodSecrets {
 
     /** Whether there are nodes, and neither their environment nor a ConfigMap names a key. */
     private static boolean isRunningWithoutNamedKey(List<KubeObject> running) {
+        var text = KubeObject.list(running).compact();
         return !Workload.in(running).isEmpty()
-                && !KubeObject.list(running).compact().contains('"' + KEY + '"');
+                && Stream.of(KEY, KEY + PodSettings.FILE)
+                        .noneMatch(it -> text.contains('"' + it + '"'));
     }
 
     /** In a rolling update old and new nodes meet, and must be able to read each other's gossip. */
@@ -244,7 +263,7 @@ final class PodSecrets {
         if (own.had(KEY) || encryption.equalsIgnoreCase("understood")) {
             return;
         }
-        if (manifest.sets(KEY)) {
+        if (manifest.provides(KEY)) {
             throw new Failure(
                     "the running nodes have no gossip key, so nodes with one could not join them",
                     List.of(

@@ -30,6 +30,9 @@ final class PodSettings {
     static final String MANAGE_PASS = "GDD_MANAGE_PASS";
     static final String MANAGE_ROLE = "GDD_MANAGE_ROLE";
 
+    /** The suffix of a setting that names the file with a secret. */
+    static final String FILE = "_FILE";
+
     private static final int PORT = 6060;
     private static final int MANAGE_PORT = 6061;
 
@@ -200,6 +203,13 @@ final class PodSettings {
     /** The settings that pods can use, secret or not. */
     Map<String, String> shipped() {
         return shipped;
+    }
+
+    /**
+     * Whether the pods are to read a secret from a file, which a variable of its name would hide.
+     */
+    boolean isFromFile(String name) {
+        return shipped.containsKey(name + FILE);
     }
 
     /** Whether name or value show that a setting is secret, however its option is declared. */

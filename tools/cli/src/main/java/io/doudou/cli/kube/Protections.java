@@ -137,7 +137,9 @@ final class Protections {
         settings.shipped().keySet().stream()
                 .filter(name -> TLS.matcher(name).matches() && wanted(name).equals("true"))
                 .forEach(names::add);
-        return names.stream().filter(name -> !settings.value(name).isEmpty()).toList();
+        return names.stream()
+                .filter(name -> !settings.value(name).isEmpty() || settings.isFromFile(name))
+                .toList();
     }
 
     private Optional<String> difference(String name, ContainerSettings pods) {
@@ -170,8 +172,16 @@ final class Protections {
         return !OPTIONAL.contains(name)
                 && !wanted(name).equals(DEFAULTS.get(name))
                 && substitutes(name)
+                        .flatMap(Protections::withFile)
                         .flatMap(it -> pods.get(it).stream())
                         .allMatch(new Text("")::equals);
+    }
+
+    /** Only secrets can come from a file. */
+    private static Stream<String> withFile(String name) {
+        return CredentialPatterns.match(name, "")
+                ? Stream.of(name, name + PodSettings.FILE)
+                : Stream.of(name);
     }
 
     /** The cluster may have an issuer where a developer uses a key, but not the reverse. */
