@@ -34,6 +34,7 @@ final class AdaptiveGate extends Gate {
     private static final int BACKOFF_DOUBLINGS_MAX = 3;
 
     private final ResponseTimes times = new ResponseTimes();
+    private final Throughput throughput;
 
     /** The requests that run without a limit. */
     private final AtomicInteger running = new AtomicInteger();
@@ -45,12 +46,14 @@ final class AdaptiveGate extends Gate {
     private volatile WasteEvidence.@Nullable Finding lastFinding;
 
     // Confined to changes.
-    private final WasteEvidence evidence = new WasteEvidence(times);
+    private final WasteEvidence evidence;
     private int failedTrials;
     private long nextTrialNanos;
 
     AdaptiveGate(String route, Ticker ticker) {
         super(route, ticker);
+        this.throughput = new Throughput(ticker.nanos());
+        this.evidence = new WasteEvidence(times, throughput);
         this.nextTrialNanos = ticker.nanos();
     }
 
@@ -113,6 +116,9 @@ final class AdaptiveGate extends Gate {
     private void endedInEpisode(Ticket ticket, boolean isServed) {
         if (ticket.episode != null) {
             ticket.episode.ended(ticket, isServed, nanos());
+            if (isServed) {
+                throughput.add(nanos());
+            }
         } else {
             endedFreely(ticket, isServed);
         }
@@ -121,7 +127,9 @@ final class AdaptiveGate extends Gate {
     private void endedFreely(Ticket ticket, boolean isServed) {
         var concurrency = running.getAndDecrement();
         if (isServed) {
-            times.add(ticket, concurrency, nanos());
+            var now = nanos();
+            times.add(ticket, concurrency, now);
+            throughput.add(now);
         }
     }
 

@@ -85,7 +85,7 @@ final class Episode {
         this.backlog = backlog;
         this.backlogAtFirst = backlog.getAsInt();
         this.backlogLeast = backlogAtFirst;
-        this.limit = new AdaptiveLimit(patienceNanos);
+        this.limit = new AdaptiveLimit(patienceNanos, isQueueSeen);
         this.beganNanos = nowNanos;
         this.progressNanos = nowNanos;
         this.periodNanos = nowNanos;

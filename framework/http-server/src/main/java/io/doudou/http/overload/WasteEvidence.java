@@ -41,7 +41,14 @@ final class WasteEvidence {
     /** Callers that wait longer may be long polls, which a trial would delay for as long. */
     private static final long STARVED_PATIENCE_MAX_NANOS = Duration.ofSeconds(10).toNanos();
 
+    /**
+     * It must also have missed this many more of its usual responses than it has served, which is
+     * no accident.
+     */
+    private static final int STARVED_MARGIN = 16;
+
     private final ResponseTimes times;
+    private final Throughput throughput;
     private final long[] waits = new long[WASTED_MIN];
     private long[] countsBefore = {};
     private long servedBefore;
@@ -56,6 +63,7 @@ final class WasteEvidence {
     // Since when next to nothing has been served.
     private long starvedNanos;
     private long promptWhenStarved;
+    private long servedWhenStarved;
     private boolean isStarved;
 
     private boolean wasOverloaded;
@@ -68,8 +76,9 @@ final class WasteEvidence {
      */
     record Finding(long patienceNanos, int concurrency, boolean isQueueSeen) {}
 
-    WasteEvidence(ResponseTimes times) {
+    WasteEvidence(ResponseTimes times, Throughput throughput) {
         this.times = times;
+        this.throughput = throughput;
     }
 
     /** Records that a trial has shown that a limit helps this route. */
@@ -139,6 +148,7 @@ final class WasteEvidence {
         if (!isStarved || prompt > promptWhenStarved) {
             starvedNanos = nowNanos;
             promptWhenStarved = prompt;
+            servedWhenStarved = times.served();
         }
         // A short window may have one response by chance.
         isStarved = wasted >= STARVED_RATIO * (times.served() - servedBefore - 1);
@@ -154,7 +164,15 @@ final class WasteEvidence {
                         && times.orderly(timeout / 2, concurrency / 2) >= RESPONSES_EXPECTED;
         return isStarved
                 && nowNanos - starvedNanos >= STARVED_PATIENCES * timeout
-                && (wasOverloaded || hasWorked);
+                && (wasOverloaded || hasWorked)
+                && hasThroughputHalved(nowNanos);
+    }
+
+    /** If the route serves as many as ever, the callers that leave take nothing from the others. */
+    private boolean hasThroughputHalved(long nowNanos) {
+        var served = times.served() - servedWhenStarved;
+        var missing = throughput.expectedIn(nowNanos - starvedNanos, nowNanos) - served;
+        return missing >= served + STARVED_MARGIN;
     }
 
     private long medianWait() {

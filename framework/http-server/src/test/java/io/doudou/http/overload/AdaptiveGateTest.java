@@ -12,6 +12,7 @@ import io.doudou.http.overload.Simulation.Result;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -254,6 +255,57 @@ class AdaptiveGateTest {
             assertThat(count(run.calls, c -> c.wasHeld)).as("after " + hangUpAfter).isZero();
             assertUntouched(run.calls);
         }
+    }
+
+    /**
+     * Their responses are too fast, too rare or too slow to count as a steady flow of prompt ones.
+     */
+    @ParameterizedTest
+    @CsvSource({"2, 5", "20, 0.3", "700, 0.5"})
+    void aFewPatientCallersAreNotHeldBecauseOfAnImpatientOne(int work, double perSecond) {
+        for (int seed = 0; seed < SEEDS; seed++) {
+            var run = new Simulation(seed, Backend.unlimited());
+            Runnable patient = () -> run.atRate(perSecond, () -> run.send(work, PATIENT));
+            for (int i = 0; i < 12; i++) {
+                run.send(20, PATIENT);
+                run.run(10, patient);
+            }
+            run.run(30, both(patient, () -> run.atRate(100, () -> run.send(PATIENT, SECOND))));
+
+            assertUntouched(run.calls);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"200, 0.3", "800, 0.7"})
+    void cheapAndExpensiveRequestsThatOnlySleepAreNotRefusedAfterAnOutage(
+            int expensive, double share) {
+        for (int seed = 0; seed < Math.max(20, SEEDS); seed++) {
+            var run = new Simulation(seed, Backend.unlimited());
+            Runnable one = () -> run.send(run.random.nextDouble() < share ? expensive : 10, SECOND);
+            run.run(3, () -> run.atRate(10, () -> run.send(10, SECOND)));
+            run.run(2, () -> run.atRate(200, one));
+            run.run(3 + seed % 4, () -> run.atRate(200, () -> run.send(PATIENT, SECOND)));
+            run.run(10, () -> run.atRate(200, one));
+
+            assertThat(count(run.calls, c -> c.result == Result.REFUSED))
+                    .as("seed " + seed)
+                    .isZero();
+        }
+    }
+
+    @Test
+    void aFloodOfCheapAndExpensiveRequestsIsShedAfterAnOutage() {
+        var kind = Kind.SLOW_SERVICE;
+        var run = kind.simulation(1);
+        Runnable one = () -> run.send(run.random.nextDouble() < 0.3 ? 310 : 10, SECOND);
+        run.run(6, () -> run.atRate(kind.capacity() / 2, one));
+        run.run(5, () -> run.atRate(kind.capacity() / 2, () -> run.send(3000, SECOND)));
+        run.run(26, () -> run.atRate(3 * kind.capacity(), one));
+
+        assertThat(run.gate.limit()).isPresent();
+        assertThat(count(run.sent(26, 36), AdaptiveGateTest::isServed) / 10.0)
+                .isGreaterThan(0.8 * kind.capacity());
     }
 
     @Test
