@@ -3,6 +3,8 @@ package io.doudou.generator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.Empty;
+
 import io.doudou.broker.Broker;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Listeners;
@@ -10,6 +12,7 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Publisher;
 import io.doudou.broker.StoredMessages;
 import io.doudou.broker.SubscriptionOptions;
+import io.doudou.codec.JsonReader;
 import io.doudou.codec.binary.Encodings;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Problems;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,6 +40,7 @@ class TwoEventVersionsTest {
             package shop;
 
             import io.doudou.service.*;
+            import java.util.*;
 
             public interface Events {
                 enum Size { SMALL, @IfUnknown OTHER }
@@ -43,11 +48,13 @@ class TwoEventVersionsTest {
                 record Grown(@Default("1") int count, long cents, long id) {}
                 record Stricter(long id, long cents, Size size) {}
                 record Narrow(int id) {}
+                record Filter(Optional<List<String>> tags, Optional<Map<String, Long>> sums, Optional<List<Long>> ids) {}
 
                 @Topic("FIRST") void first(First event);
                 @Topic("GROWN") void grown(Grown event);
                 @Topic("STRICTER") void stricter(Stricter event);
                 @Topic("NARROW") void narrow(Narrow event);
+                @Topic("FILTER") void filter(Filter event);
             }
             """;
 
@@ -127,6 +134,33 @@ class TwoEventVersionsTest {
                                         .readAnswer(
                                                 shape, fiveBillion.body(), codec, new Problems()))
                 .hasMessageContaining("more than 32 bits for id");
+    }
+
+    @Test
+    void aNewComponentWithASimilarNameIsIgnored() throws Exception {
+        var event =
+                Message.of("{\"id\":7,\"iD\":8}").with(Message.CONTENT_TYPE, "application/json");
+
+        assertThat(read("NARROW", StoredMessages.fromStore(event))).isEqualTo("Narrow[id=7]");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"{}", "{\"tags\":[],\"ids\":[1]}", "{\"sums\":{}}", "{\"ids\":[]}"})
+    void inProtobufAnEmptyCollectionDiffersFromNone(String json) throws Exception {
+        var shape = compiled.shapes("shop.Events").topic("FILTER").orElseThrow();
+        var codec = compiled.codec("shop.Events", "FILTER");
+        var problems = new Problems();
+        var filter = JsonReader.readAnswer(json.getBytes(StandardCharsets.UTF_8), codec, problems);
+
+        var bytes = Encodings.protobuf().write(shape, codec, filter);
+
+        assertThat(Encodings.protobuf().readAnswer(shape, bytes, codec, problems))
+                .isEqualTo(filter);
+        assertThat(problems.list()).isEmpty();
+        assertThat(Empty.parseFrom(bytes).toByteArray())
+                .as("valid for Google's library")
+                .hasSameSizeAs(bytes);
+        assertThat(Encodings.protobuf().toJson(shape, bytes)).asString().isEqualTo(json);
     }
 
     private static Message protobuf(String hex) {

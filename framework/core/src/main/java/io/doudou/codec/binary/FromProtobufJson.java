@@ -121,7 +121,8 @@ final class FromProtobufJson {
         var seen = new boolean[shape.fields().size()];
         for (var name = first; name != null; name = in.nextFieldName()) {
             in.nextToken();
-            var member = names.find(name);
+            // From a Doudou program, a similar name is another component.
+            var member = omitted == OmittedValue.ABSENT ? names.findExact(name) : names.find(name);
             if (member == null) {
                 out.name(name);
                 copy();

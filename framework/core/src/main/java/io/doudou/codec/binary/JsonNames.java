@@ -56,6 +56,11 @@ final class JsonNames {
         return ref != null ? ref : loose.get(loosely(name));
     }
 
+    /** Like {@link #find}, without the spellings of other languages. */
+    @Nullable FieldRef findExact(String name) {
+        return exact.get(name);
+    }
+
     /** Whether Go has this name for the {@code oneof} of a sealed interface: {@code TypeOf}. */
     static boolean isOneofInGo(MessageShape choice, String name) {
         return name.endsWith("Of")

@@ -24,7 +24,7 @@ final class ProtobufParts {
     void end() {
         int from = beginOf(count);
         if (out.length() > from) {
-            int number = out.fieldAt(from);
+            int number = ProtobufWire.unmarked(out.fieldAt(from));
             isSorted &= number > last;
             last = number;
             ends[count++] = out.length();
@@ -45,7 +45,7 @@ final class ProtobufParts {
         var numbers = new int[count];
         for (int i = 0; i < count; i++) {
             parts[i] = out.slice(beginOf(i), ends[i]);
-            numbers[i] = out.fieldAt(beginOf(i));
+            numbers[i] = ProtobufWire.unmarked(out.fieldAt(beginOf(i)));
             order[i] = i;
         }
         Arrays.sort(order, Comparator.comparingInt(i -> numbers[i]));

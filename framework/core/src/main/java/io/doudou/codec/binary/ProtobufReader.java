@@ -82,7 +82,7 @@ final class ProtobufReader {
     /** Whether the field is present; an empty required UUID, time or decimal counts as absent. */
     private boolean isPresent(FieldShape field, ProtobufScan.Fields found, int index) {
         if (found.first(index) == ProtobufScan.NONE) {
-            return false;
+            return found.isMarkedEmpty(index);
         }
         int last = found.last(index);
         return field.cardinality() != Cardinality.ONE

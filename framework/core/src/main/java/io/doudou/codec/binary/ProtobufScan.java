@@ -4,7 +4,10 @@ import io.doudou.codec.FieldShape;
 import io.doudou.codec.MessageShape;
 import io.doudou.fault.Malformed;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * Finds the values of messages in protobuf bytes, where fields may come in any order. Needs sixteen
@@ -100,12 +103,23 @@ final class ProtobufScan {
                 found.add(index, add(begin, at, ProtobufWire.LENGTH));
             } else if (index < 0 || !fits(shape.fields().get(index), wire)) {
                 skip(wire, number, to);
+                noteEmptyMark(shape, number, found);
             } else {
                 if (isChoice && found.latest != index) {
                     found.clear();
                 }
                 found.add(index, value(wire, to));
             }
+        }
+    }
+
+    private static void noteEmptyMark(MessageShape shape, int number, Fields found) {
+        int index =
+                number > ProtobufWire.EMPTY_MARK
+                        ? shape.index(number - ProtobufWire.EMPTY_MARK)
+                        : NONE;
+        if (index >= 0 && ProtobufWire.needsEmptyMark(shape.fields().get(index))) {
+            found.markEmpty(index);
         }
     }
 
@@ -253,6 +267,7 @@ final class ProtobufScan {
         private final int[] starts;
         private final int[] ends;
         private int latest = NONE;
+        private @Nullable BitSet markedEmpty;
 
         private Fields(int count) {
             starts = new int[count];
@@ -272,6 +287,18 @@ final class ProtobufScan {
             }
             ends[index] = entry;
             latest = index;
+        }
+
+        private void markEmpty(int index) {
+            if (markedEmpty == null) {
+                markedEmpty = new BitSet();
+            }
+            markedEmpty.set(index);
+        }
+
+        /** See {@link ProtobufWire#EMPTY_MARK}. */
+        boolean isMarkedEmpty(int index) {
+            return markedEmpty != null && markedEmpty.get(index);
         }
 
         int first(int index) {

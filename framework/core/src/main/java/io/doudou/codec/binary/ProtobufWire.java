@@ -30,7 +30,28 @@ final class ProtobufWire {
     static final VarHandle LONG =
             MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
+    /**
+     * Protobuf cannot tell an empty list or map from none. For an optional one that is empty, a
+     * field with this added to its number says so; other programs skip it as unknown.
+     */
+    static final int EMPTY_MARK = 1 << 27;
+
+    private static final int MARKED_NUMBER_MAX = 1 << 16;
+
     private ProtobufWire() {}
+
+    static boolean needsEmptyMark(FieldShape field) {
+        return field.isOptional()
+                && (field.isRepeated() || field.isMap())
+                && field.number() <= MARKED_NUMBER_MAX;
+    }
+
+    /** The number of the field that an empty mark stands for; any other number as it is. */
+    static int unmarked(int number) {
+        return number > EMPTY_MARK && number <= EMPTY_MARK + MARKED_NUMBER_MAX
+                ? number - EMPTY_MARK
+                : number;
+    }
 
     /** Whether a varint is in the range of a 32-bit type. Google's libraries cut off the rest. */
     static boolean fits32Bits(FieldKind kind, long varint) {

@@ -75,9 +75,9 @@ final class ProtobufWriter {
         if (in.currentToken() == JsonToken.VALUE_NULL) {
             return;
         }
+        int before = out.length();
         switch (field.cardinality()) {
             case ONE -> {
-                int before = out.length();
                 if (!one(field, field.number(), in)) {
                     out.truncate(before);
                 }
@@ -85,6 +85,10 @@ final class ProtobufWriter {
             case OPTIONAL -> one(field, field.number(), in);
             case MANY, OPTIONAL_MANY -> many(field, in);
             case MAP, OPTIONAL_MAP -> map(field, in);
+        }
+        if (out.length() == before && ProtobufWire.needsEmptyMark(field)) {
+            tag(ProtobufWire.EMPTY_MARK + field.number(), ProtobufWire.VARINT);
+            varint(1);
         }
     }
 

@@ -70,6 +70,10 @@ final class WireObject extends JsonObject {
                 return index;
             }
             in.skip(tag);
+            int marked = record.indexOf(ProtobufWire.unmarked(tag >>> 3));
+            if (marked >= 0 && ProtobufWire.needsEmptyMark(fields[marked].shape())) {
+                return absent(marked);
+            }
         }
         return absent();
     }

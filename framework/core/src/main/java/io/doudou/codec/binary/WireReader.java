@@ -294,6 +294,7 @@ final class WireReader extends JsonReader {
             } while (in.takeTag(many.tag));
         }
         depth--;
+        isAbsent = false;
     }
 
     private <T extends @Nullable Object> void element(
@@ -325,6 +326,7 @@ final class WireReader extends JsonReader {
             } while (in.takeTag(many.tag));
         }
         depth--;
+        isAbsent = false;
         return map;
     }
 
@@ -391,7 +393,7 @@ final class WireReader extends JsonReader {
         var sole = wrapper.message().sole();
         charge(sole.jsonChars);
         if (in.at < end) {
-            moveTo(sole, in.tag());
+            moveToWrapped(sole, in.tag());
         } else if (sole.shape().hasZero()) {
             moveToAbsent(sole);
         } else {
@@ -400,6 +402,16 @@ final class WireReader extends JsonReader {
         // Nested wrappers must all end at the same byte.
         if (in.limit != end) {
             throw new FallbackToJson();
+        }
+    }
+
+    private void moveToWrapped(WireField sole, int tag) {
+        if (tag >>> 3 == ProtobufWire.EMPTY_MARK + sole.shape().number()
+                && ProtobufWire.needsEmptyMark(sole.shape())) {
+            in.skip(tag);
+            moveToAbsent(sole);
+        } else {
+            moveTo(sole, tag);
         }
     }
 

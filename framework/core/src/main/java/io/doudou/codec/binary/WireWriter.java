@@ -407,6 +407,7 @@ final class WireWriter extends JsonWriter {
             end(begin);
             return;
         }
+        int before = out.length();
         nest();
         if (many.packedTag != 0) {
             packed(many, values, element);
@@ -415,6 +416,15 @@ final class WireWriter extends JsonWriter {
                 goTo(many.element());
                 element.write(this, value);
             }
+        }
+        endCollection(many, before);
+    }
+
+    private void endCollection(WireField many, int before) {
+        if (out.length() == before && ProtobufWire.needsEmptyMark(many.shape())) {
+            out.field(
+                    (ProtobufWire.EMPTY_MARK + many.shape().number()) << 3 | ProtobufWire.VARINT,
+                    1);
         }
         depth--;
     }
@@ -445,6 +455,7 @@ final class WireWriter extends JsonWriter {
             end(begin);
             return;
         }
+        int before = out.length();
         nest();
         for (var entry : values.entrySet()) {
             if (entry.getKey().length() > CHARS_MAX) {
@@ -456,7 +467,7 @@ final class WireWriter extends JsonWriter {
             value.write(this, entry.getValue());
             out.endLength(begin);
         }
-        depth--;
+        endCollection(many, before);
     }
 
     @Override
