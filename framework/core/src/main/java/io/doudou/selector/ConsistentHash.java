@@ -47,11 +47,11 @@ final class ConsistentHash implements Selector {
 
     private Ring ring(List<Node> nodes) {
         var known = last;
-        if (known != null && known.nodes.equals(nodes)) {
+        if (known != null && known.isOf(nodes)) {
             return known;
         }
         var other = previous;
-        var ring = other != null && other.nodes.equals(nodes) ? other : new Ring(nodes);
+        var ring = other != null && other.isOf(nodes) ? other : new Ring(nodes);
         previous = known;
         last = ring;
         return ring;
@@ -75,6 +75,11 @@ final class ConsistentHash implements Selector {
                 }
             }
             Arrays.sort(positions);
+        }
+
+        /** Immutable lists compare all their elements, even with themselves. */
+        boolean isOf(List<Node> others) {
+            return nodes == others || nodes.equals(others);
         }
 
         Node choose(String key, Set<String> tried) {
