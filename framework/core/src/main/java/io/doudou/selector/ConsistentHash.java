@@ -60,7 +60,8 @@ final class ConsistentHash implements Selector {
     /** The positions of the nodes, in their order on the ring. */
     private static final class Ring {
 
-        private final List<Node> nodes;
+        // Replaced only by an equal list.
+        private volatile List<Node> nodes;
 
         /** The position in the upper half of each number, and the node's index in the lower one. */
         private final long[] positions;
@@ -77,9 +78,16 @@ final class ConsistentHash implements Selector {
             Arrays.sort(positions);
         }
 
-        /** Immutable lists compare all their elements, even with themselves. */
+        /** Usually the same list comes again, and need not be compared. */
         boolean isOf(List<Node> others) {
-            return nodes == others || nodes.equals(others);
+            if (nodes == others) {
+                return true;
+            }
+            var isEqual = nodes.equals(others);
+            if (isEqual) {
+                nodes = others;
+            }
+            return isEqual;
         }
 
         Node choose(String key, Set<String> tried) {
