@@ -25,7 +25,7 @@ final class AccessControl implements Feature {
     private volatile Admission admission = Admission.open();
 
     /**
-     * @param options those of the modules on the class path
+     * @param options those of the modules for which something is set
      */
     AccessControl(List<Option<?>> options, CallCredentials credentials, Launch launch) {
         this.options = options;

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.random.RandomGenerator;
 
 /** Registers this node in the registry for each service that it serves. */
@@ -36,7 +37,11 @@ final class Announcement {
 
     private final Registry registry;
     private final String address;
-    private final List<Service> services = new ArrayList<>();
+    private final List<Service> services = new CopyOnWriteArrayList<>();
+
+    // Guarded by this. The interfaces whose endpoints are not read yet, by the name of their
+    // service.
+    private final Map<String, List<Routes>> undescribed = new LinkedHashMap<>();
 
     /**
      * Prepares the registration.
@@ -52,11 +57,12 @@ final class Announcement {
             RandomGenerator random) {
         this.registry = registry;
         this.address = announced.address();
-        var byName = new LinkedHashMap<String, List<Routes>>();
         for (var routes : served) {
-            byName.computeIfAbsent(routes.service(), _ -> new ArrayList<>()).add(routes);
+            undescribed.computeIfAbsent(routes.service(), _ -> new ArrayList<>()).add(routes);
         }
-        byName.values().forEach(all -> services.add(service(settings, all, announced, random)));
+        undescribed
+                .values()
+                .forEach(all -> services.add(service(settings, all, announced, random)));
     }
 
     /** The services under their registered names. */
@@ -66,6 +72,12 @@ final class Announcement {
     }
 
     void register() {
+        readEndpoints();
+        registerAsItIs();
+    }
+
+    /** Registers without reading the endpoints, which would load the JSON parser. */
+    void registerAsItIs() {
         for (var service : services) {
             registry.register(service);
         }
@@ -73,6 +85,7 @@ final class Announcement {
 
     /** Registers with the mark that makes callers avoid this node; {@link #register} removes it. */
     void registerAsNotServing() {
+        readEndpoints();
         for (var service : services) {
             var node = service.nodes().getFirst();
             var metadata = new TreeMap<>(node.metadata());
@@ -80,6 +93,27 @@ final class Announcement {
             registry.register(
                     service.withNodes(List.of(new Node(node.id(), node.address(), metadata))));
         }
+    }
+
+    /** Adds the endpoints to a registration that lacks them. */
+    synchronized void describe() {
+        if (!undescribed.isEmpty()) {
+            register();
+        }
+    }
+
+    private synchronized void readEndpoints() {
+        if (!undescribed.isEmpty()) {
+            services.replaceAll(this::described);
+            undescribed.clear();
+        }
+    }
+
+    private Service described(Service service) {
+        var interfaces = undescribed.getOrDefault(service.name(), List.of());
+        var endpoints = interfaces.stream().flatMap(each -> endpoints(each).stream()).toList();
+        return new Service(
+                service.name(), service.version(), service.metadata(), endpoints, service.nodes());
     }
 
     String address() {
@@ -91,10 +125,11 @@ final class Announcement {
     }
 
     void deregister() {
-        services.forEach(
-                registry instanceof KeptRegistry.Use kept
-                        ? kept::deregisterLater
-                        : registry::deregister);
+        synchronized (this) {
+            // A later description would register the node again.
+            undescribed.clear();
+        }
+        services.forEach(registry::deregister);
     }
 
     /** Interfaces with one service name, as of one {@code .proto} file, are one service. */
@@ -113,11 +148,7 @@ final class Announcement {
                         announced.address(),
                         metadata(settings, announced));
         return new Service(
-                routes.service(),
-                version(settings, routes),
-                Map.of(),
-                all.stream().flatMap(each -> endpoints(each).stream()).toList(),
-                List.of(node));
+                routes.service(), version(settings, routes), Map.of(), List.of(), List.of(node));
     }
 
     /** The endpoints from the generator; hand-written routes get placeholder descriptions. */

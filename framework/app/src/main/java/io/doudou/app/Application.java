@@ -52,7 +52,7 @@ import java.util.random.RandomGenerator;
 @Api
 public final class Application implements AutoCloseable, ServiceClients {
 
-    private final List<Option<?>> options;
+    private final Plugins plugins;
     private final Launch launch;
     private final Ticker ticker;
     // Thread-safe and quick to create: RandomGenerator.getDefault() first looks at all
@@ -86,7 +86,7 @@ public final class Application implements AutoCloseable, ServiceClients {
             @Nullable Backbone backbone,
             Ticker ticker) {
         this.settings = ServerAddress.applyTo(configured);
-        this.options = plugins.options();
+        this.plugins = plugins;
         var protocols = plugins.protocols(settings);
         this.launch = launch;
         this.ticker = ticker;
@@ -102,7 +102,7 @@ public final class Application implements AutoCloseable, ServiceClients {
         this.lifecycle = new Lifecycle(connections.registry());
         this.host = Host.current(launch);
         this.resources = new ProgramResources(connections);
-        this.access = new AccessControl(options, credentials, launch);
+        this.access = new AccessControl(plugins.optionsFor(settings), credentials, launch);
         this.server =
                 new Server(
                         plan -> new ServerSetup(plan, connections, protocols, lifecycle::isReady),
@@ -128,7 +128,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     private Surface.Mounted view(ServerPlan plan) {
         return new ApplicationView(
                 plan,
-                options,
+                plugins,
                 lifecycle,
                 connections,
                 resources,
@@ -400,7 +400,12 @@ public final class Application implements AutoCloseable, ServiceClients {
         return observers
                 .tracing()
                 .<Broker>map(
-                        recorder -> new TracedBroker(recorder, brokerName(), connections.broker()))
+                        tracing ->
+                                new TracedBroker(
+                                        tracing,
+                                        observers.recorder(),
+                                        brokerName(),
+                                        connections.broker()))
                 .orElse(connections.broker());
     }
 

@@ -26,7 +26,7 @@ import java.util.Optional;
 /** The view of an application that management extensions get. */
 record ApplicationView(
         ServerPlan plan,
-        List<Option<?>> options,
+        Plugins plugins,
         Lifecycle lifecycle,
         Connections connections,
         ProgramResources resources,
@@ -54,12 +54,18 @@ record ApplicationView(
     }
 
     @Override
+    public List<Option<?>> options() {
+        return plugins.options();
+    }
+
+    @Override
     public List<Routes> services() {
         return plan.services();
     }
 
     @Override
     public Roster roster() {
+        registration.describe();
         return connections.registry().roster();
     }
 
@@ -100,6 +106,7 @@ record ApplicationView(
 
     @Override
     public List<Service> announced() {
+        registration.describe();
         return registration.services();
     }
 

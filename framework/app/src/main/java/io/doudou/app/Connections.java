@@ -34,7 +34,7 @@ record Connections(
         Codecs codecs,
         Engine engine,
         Clients clients,
-        Broker broker,
+        ChosenBroker chosenBroker,
         boolean isShared)
         implements AutoCloseable {
 
@@ -71,7 +71,10 @@ record Connections(
                     plugins.broker(
                             settings,
                             () -> Broker.inMemory(ticker, random),
-                            () -> new HttpBroker(registry, clients, address, random, ticker));
+                            () ->
+                                    ChosenBroker.overHttp(
+                                            new HttpBroker(
+                                                    registry, clients, address, random, ticker)));
             return new Connections(registry, callProtocols, codecs, engine, clients, broker, false);
         } catch (RuntimeException failure) {
             opened.forEach(part -> close(part, failure));
@@ -106,7 +109,7 @@ record Connections(
                 codecs,
                 engine,
                 clients,
-                backbone.broker(),
+                ChosenBroker.of(backbone.broker()),
                 true);
     }
 
@@ -122,10 +125,14 @@ record Connections(
         }
     }
 
+    Broker broker() {
+        return chosenBroker.get();
+    }
+
     /** The state of the background work of registry, broker and transport. */
     List<WorkerStatus> workers() {
         var all = new ArrayList<>(registry.workers());
-        all.addAll(broker.workers());
+        all.addAll(broker().workers());
         all.addAll(clients.workers());
         callProtocols.customTransport().ifPresent(transport -> all.addAll(transport.workers()));
         return all;
@@ -135,7 +142,7 @@ record Connections(
     public void close() {
         StopStep.run("clients were not closed", clients::close);
         if (!isShared) {
-            StopStep.run("cannot close the broker", broker::close);
+            StopStep.run("cannot close the broker", broker()::close);
             StopStep.run("cannot close the registry", registry::close);
             StopStep.run(
                     "cannot close the transport",

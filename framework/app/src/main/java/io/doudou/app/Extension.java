@@ -1,5 +1,6 @@
 package io.doudou.app;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.option.Option;
 
@@ -23,4 +24,13 @@ public interface Extension {
      * @throws IllegalArgumentException if a setting is invalid; the application does not start then
      */
     void extend(Application application);
+
+    /**
+     * The prefix of the names of all its {@link #options}; empty by default. A start loads the
+     * options only if such a name is set.
+     */
+    @Experimental
+    default String optionPrefix() {
+        return "";
+    }
 }

@@ -1,6 +1,5 @@
 package io.doudou.app;
 
-import io.doudou.broker.Broker;
 import io.doudou.http.broker.Deliveries;
 import io.doudou.http.broker.HttpBroker;
 import io.doudou.http.client.CallProtocols;
@@ -37,12 +36,12 @@ final class IncomingCalls {
     }
 
     /** Accepts calls and messages on the port of the dispatcher. */
-    void open(Dispatcher dispatcher, HandlerThreads threads, Broker broker) {
+    void open(Dispatcher dispatcher, HandlerThreads threads, Optional<HttpBroker> broker) {
         var enabled = new EnabledProtocols(threads::watch);
         protocols.enabled().forEach(name -> enabled.add(name, server(name)));
         dispatcher.setProtocols(
-                broker instanceof HttpBroker http
-                        ? new Deliveries(http, enabled, threads.watch("deliveries"))
+                broker.isPresent()
+                        ? new Deliveries(broker.get(), enabled, threads.watch("deliveries"))
                         : enabled);
     }
 

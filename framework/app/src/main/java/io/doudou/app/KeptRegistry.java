@@ -63,8 +63,8 @@ final class KeptRegistry implements AutoCloseable {
         return service.nodes().stream().map(node -> node.id()).toList();
     }
 
-    /** The registry as one application sees it. */
-    final class Use implements Registry {
+    /** The registry as one application sees it. Closing leaves its services registered. */
+    private final class Use implements Registry {
 
         private final Set<Watch> watches = ConcurrentHashMap.newKeySet();
 
@@ -87,15 +87,6 @@ final class KeptRegistry implements AutoCloseable {
             synchronized (KeptRegistry.this) {
                 open().deregister(service);
                 registered.removeIf(old -> haveSameNodes(old, service));
-            }
-        }
-
-        /** Leaves a service registered until {@link #removeStopped}. */
-        void deregisterLater(Service service) {
-            synchronized (KeptRegistry.this) {
-                if (registered.removeIf(old -> haveSameNodes(old, service))) {
-                    stopped.add(service);
-                }
             }
         }
 

@@ -54,20 +54,13 @@ record Launch(Settings settings, @Nullable Logging logging) {
         if (List.of(arguments).contains(HELP)) {
             throw exitWithHelp(new HelpText(plugins.programOptions(), plugins.frameworkOptions()));
         }
-        var options = plugins.options();
         var live = LivePort.current();
         var settings =
                 live.isPresent()
                         ? live.get().settings(arguments)
                         : Settings.read(arguments, System.getenv(), Path.of(""));
-        var errors = new ArrayList<>(settings.mistakes(options));
-        if (!errors.isEmpty()) {
-            // An unknown option name often explains another mistake.
-            errors.addAll(settings.warnings(options));
-            throw exitWithErrors(errors);
-        }
+        var warnings = new ArrayList<>(check(settings, plugins));
         var launch = new Launch(settings, logging(settings));
-        var warnings = new ArrayList<>(settings.warnings(options));
         warnings.addAll(plugins.warnings(settings));
         warnings.addAll(idleTimeoutWarnings(settings));
         warnings.forEach(warning -> LOG.log(Level.WARNING, warning));
@@ -76,6 +69,25 @@ record Launch(Settings settings, @Nullable Logging logging) {
             LOG.log(Level.INFO, "settings come from {0}, in the parent directory", file);
         }
         return launch;
+    }
+
+    /**
+     * Ends the process when a setting is wrong, and returns the warnings. Only a finding needs the
+     * options of all plugins, to suggest the nearest name.
+     */
+    private static List<String> check(Settings settings, Plugins plugins) {
+        var used = plugins.optionsFor(settings);
+        if (settings.mistakes(used).isEmpty() && settings.warnings(used).isEmpty()) {
+            return List.of();
+        }
+        var options = plugins.options();
+        var errors = new ArrayList<>(settings.mistakes(options));
+        if (!errors.isEmpty()) {
+            // An unknown option name often explains another mistake.
+            errors.addAll(settings.warnings(options));
+            throw exitWithErrors(errors);
+        }
+        return settings.warnings(options);
     }
 
     /** Warns about the idle timeout of 60s that many go-doudou projects have in {@code .env}. */

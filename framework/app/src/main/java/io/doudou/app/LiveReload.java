@@ -22,6 +22,9 @@ final class LiveReload implements Host {
 
     @Override
     public void configure(ServerPlan plan) {
+        if (port.isNode()) {
+            plan.stayRegistered();
+        }
         var inFlight = new InFlight();
         plan.outerFilters().addFirst(_ -> inFlight);
         plan.lend(

@@ -14,6 +14,8 @@ import io.doudou.option.Settings;
 import io.doudou.process.Resources;
 import io.doudou.time.Ticker;
 
+import java.util.Collections;
+import java.util.IdentityHashMap;
 import java.util.Optional;
 
 /**
@@ -77,10 +79,15 @@ final class Observers implements Feature {
             recorder.get()
                     .start(plan.services(), plan.settings().get(ApplicationOptions.SERVICE_NAME));
         }
+    }
+
+    /** Traces all routes but those of management, which are known only now. */
+    @Override
+    public void start(ServerPlan plan) {
         if (tracing.isPresent()) {
-            plan.trace(
-                    route ->
-                            plan.managementRoutes().contains(route) ? Optional.empty() : of(route));
+            var untraced = Collections.<Route>newSetFromMap(new IdentityHashMap<>());
+            untraced.addAll(plan.managementRoutes());
+            plan.trace(route -> untraced.contains(route) ? Optional.empty() : of(route));
         }
     }
 

@@ -28,6 +28,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -93,7 +94,12 @@ record Plugins(
     }
 
     private void checkNoClash(Option<?> option) {
-        for (var other : options()) {
+        var others = new ArrayList<>(programOptions);
+        others.addAll(
+                frameworkOptions(
+                        prefix ->
+                                option.flagName().startsWith(Option.text(prefix, "").flagName())));
+        for (var other : others) {
             if (other != option && other.flagName().equals(option.flagName())) {
                 throw new IllegalArgumentException(
                         "the program's option %s clashes with the existing option %s"
@@ -111,6 +117,20 @@ record Plugins(
 
     /** The options that the program itself does not declare, each once. */
     List<Option<?>> frameworkOptions() {
+        return frameworkOptions(_ -> true);
+    }
+
+    /**
+     * The options, without those of plugins for which nothing is set, whose classes stay unloaded.
+     */
+    List<Option<?>> optionsFor(Settings settings) {
+        var all = new ArrayList<>(programOptions);
+        all.addAll(
+                frameworkOptions(prefix -> prefix.isEmpty() || settings.hasNameStarting(prefix)));
+        return all;
+    }
+
+    private List<Option<?>> frameworkOptions(Predicate<String> isWantedPrefix) {
         // Plugins of one system share its options.
         var all = new LinkedHashSet<Option<?>>();
         all.add(Settings.ENVIRONMENT);
@@ -122,8 +142,16 @@ record Plugins(
         all.addAll(PluginOptions.ALL);
         all.addAll(AccessOptions.ALL);
         all.addAll(managementExtensions.options());
-        extensions.forEach(extension -> all.addAll(extension.options()));
-        search.found().forEach(plugin -> all.addAll(plugin.options()));
+        for (var extension : extensions) {
+            if (isWantedPrefix.test(extension.optionPrefix())) {
+                all.addAll(extension.options());
+            }
+        }
+        for (var plugin : search.found()) {
+            if (isWantedPrefix.test(plugin.optionPrefix())) {
+                all.addAll(plugin.options());
+            }
+        }
         return List.copyOf(all);
     }
 
@@ -164,17 +192,24 @@ record Plugins(
                 .open(settings);
     }
 
-    Broker broker(Settings settings, Supplier<Broker> inMemory, Supplier<Broker> overHttp) {
+    ChosenBroker broker(
+            Settings settings, Supplier<Broker> inMemory, Supplier<ChosenBroker> overHttp) {
         var key = ApplicationOptions.BROKER;
         var builtIn = List.of(MEMORY, HTTP);
         var name = settings.get(key);
         return switch (name) {
-            case MEMORY -> inMemory.get();
+            case MEMORY -> ChosenBroker.atFirstUse(inMemory);
             case HTTP -> overHttp.get();
             default ->
-                    new Choice<>("broker", key.key(), builtIn, all(BrokerPlugin.class), hint())
-                            .named(name)
-                            .open(settings);
+                    ChosenBroker.of(
+                            new Choice<>(
+                                            "broker",
+                                            key.key(),
+                                            builtIn,
+                                            all(BrokerPlugin.class),
+                                            hint())
+                                    .named(name)
+                                    .open(settings));
         };
     }
 

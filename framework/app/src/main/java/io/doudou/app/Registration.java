@@ -21,6 +21,7 @@ final class Registration implements Feature {
     private final RandomGenerator random;
 
     private volatile @Nullable Announcement announcement;
+    private volatile @Nullable Announcement undescribed;
 
     Registration(
             Server server,
@@ -47,7 +48,8 @@ final class Registration implements Feature {
         if (hasCallers(plan)) {
             readiness.register(announcement);
         } else {
-            announcement.register();
+            announcement.registerAsItIs();
+            undescribed = announcement;
         }
         var isOverHttp = open.arrivals().isEmpty() && !connections.isShared();
         if (isOverHttp && hasCallers(plan)) {
@@ -80,6 +82,13 @@ final class Registration implements Feature {
         return connections.isShared() || Plugins.hasSharedRegistry(plan.settings());
     }
 
+    /** Adds the endpoints to a registry that no other application sees, once a page needs them. */
+    void describe() {
+        if (undescribed != null && !lifecycle.isStopping()) {
+            undescribed.describe();
+        }
+    }
+
     /** The services as this node has registered them. */
     List<Service> services() {
         return announcement == null ? List.of() : announcement.services();
@@ -90,7 +99,9 @@ final class Registration implements Feature {
     public void retire(ServerPlan plan) throws InterruptedException {
         if (announcement != null) {
             readiness.end();
-            StopStep.run("cannot deregister from the registry", announcement::deregister);
+            if (!plan.staysRegistered() || connections.isShared()) {
+                StopStep.run("cannot deregister from the registry", announcement::deregister);
+            }
             server.keepServing(plan.stopDelay());
         }
     }

@@ -44,7 +44,7 @@ final class ServicePort implements PortRole {
     @Override
     public void open(ServerParts server) {
         var dispatcher = server.dispatcher();
-        incoming.open(dispatcher, server.threads(), connections.broker());
+        incoming.open(dispatcher, server.threads(), connections.chosenBroker().onPort());
         if (dispatcher.hasPublicRoutes() && !connections.isShared()) {
             published = new PublicAnnouncement(description(dispatcher.root()), server.threads());
             dispatcher.setProtocols(published.before(dispatcher.protocols()));

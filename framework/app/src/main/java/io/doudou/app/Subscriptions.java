@@ -8,7 +8,6 @@ import io.doudou.broker.Subscription;
 import io.doudou.broker.SubscriptionStatus;
 import io.doudou.figure.Metric;
 import io.doudou.http.Surface.Subscribed;
-import io.doudou.http.broker.HttpBroker;
 import io.doudou.task.WorkerStatus;
 
 import java.lang.System.Logger;
@@ -49,7 +48,7 @@ final class Subscriptions implements Feature {
 
     @Override
     public void configure(ServerPlan plan) {
-        if (!isEmpty() && connections.broker() instanceof HttpBroker) {
+        if (!isEmpty() && connections.chosenBroker().onPort().isPresent()) {
             plan.receiveEvents();
         }
     }

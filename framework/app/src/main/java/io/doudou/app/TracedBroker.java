@@ -21,12 +21,13 @@ import java.util.Optional;
  *
  * @param name of the broker in settings
  */
-record TracedBroker(Tracing tracing, String name, Broker broker) implements Broker, PublisherAware {
+record TracedBroker(Tracing tracing, Optional<NodeRecorder> recorder, String name, Broker broker)
+        implements Broker, PublisherAware {
 
     @Override
     public void notePublisher(String topic) {
-        if (tracing instanceof NodeRecorder recorder) {
-            recorder.notePublisher(topic);
+        if (recorder.isPresent()) {
+            recorder.get().notePublisher(topic);
         }
     }
 
@@ -43,9 +44,12 @@ record TracedBroker(Tracing tracing, String name, Broker broker) implements Brok
     @Override
     public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         var own =
-                tracing instanceof NodeRecorder recorder
+                recorder.isPresent()
                         ? new TracedBroker(
-                                recorder.deliveries(topic, options.queue(), receiver), name, broker)
+                                recorder.get().deliveries(topic, options.queue(), receiver),
+                                recorder,
+                                name,
+                                broker)
                         : this;
         return broker.subscribe(
                 topic,

@@ -163,7 +163,9 @@ public final class Option<T> {
     }
 
     static String flagName(String key) {
-        var name = key.replaceFirst("^(GDD|MICRO)_", "");
+        // No regular expression: a start comes here several times for each option.
+        var hasPrefix = key.startsWith("GDD_") || key.startsWith("MICRO_");
+        var name = hasPrefix ? key.substring(key.indexOf('_') + 1) : key;
         return name.toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

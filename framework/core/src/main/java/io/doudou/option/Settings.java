@@ -207,6 +207,28 @@ public final class Settings {
         return value == null ? Optional.empty() : Optional.of(value.toString());
     }
 
+    /** Whether any source or the program sets a name with this prefix, such as {@code GDD_MEM_}. */
+    @Experimental
+    public boolean hasNameStarting(String prefix) {
+        for (var source : sources) {
+            if (anyStarts(
+                    source.texts().keySet(),
+                    source.isCommandLine() ? Option.flagName(prefix) : prefix)) {
+                return true;
+            }
+        }
+        return anyStarts(program.keySet(), prefix);
+    }
+
+    private static boolean anyStarts(Set<String> names, String prefix) {
+        for (var name : names) {
+            if (name.startsWith(prefix)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Whether a variable with this suffix is set, such as {@code PETSTORE_LOGIN}. */
     public boolean hasNameEnding(String end) {
         return sources.stream()

@@ -1,5 +1,6 @@
 package io.doudou.plugin;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.option.Option;
 
@@ -24,5 +25,14 @@ public sealed interface Plugin
      */
     default List<Option<?>> options() {
         return List.of();
+    }
+
+    /**
+     * The prefix of the names of all its {@link #options}; empty by default. A start loads the
+     * options only if such a name is set.
+     */
+    @Experimental
+    default String optionPrefix() {
+        return "";
     }
 }

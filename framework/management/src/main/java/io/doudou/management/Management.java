@@ -80,14 +80,14 @@ public final class Management implements Surface, NodeRecorder.Source {
     /** Health probes stay on the port of the services, whose state load balancers need. */
     private static Mount mounted(
             List<Route> routes, Function<Route, Filter> around, Mounted application) {
+        if (!ManagementOptions.hasOwnPort(application.settings())) {
+            return new Mount(routes, around);
+        }
         var shared =
                 routes.stream()
                         .filter(route -> PROBES.stream().anyMatch(route.path()::endsWith))
                         .collect(Collectors.toSet());
-        return ManagementOptions.hasOwnPort(application.settings())
-                ? new Mount(
-                        routes, around, Optional.of(new OwnPort(ManagementOptions.PORT, shared)))
-                : new Mount(routes, around);
+        return new Mount(routes, around, Optional.of(new OwnPort(ManagementOptions.PORT, shared)));
     }
 
     private static Filter around(Route route, RequestMetrics metrics, Mounted application) {

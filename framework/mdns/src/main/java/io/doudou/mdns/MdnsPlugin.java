@@ -23,6 +23,11 @@ public final class MdnsPlugin implements RegistryPlugin {
     }
 
     @Override
+    public String optionPrefix() {
+        return "GDD_MDNS_";
+    }
+
+    @Override
     public List<Option<?>> options() {
         return MdnsOptions.ALL;
     }

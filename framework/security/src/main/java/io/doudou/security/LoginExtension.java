@@ -20,12 +20,19 @@ import java.util.regex.Pattern;
 @Internal
 public final class LoginExtension implements Extension {
 
+    static final String PREFIX = "GDD_LOGIN_";
+
     private static final Logger LOG = System.getLogger(LoginExtension.class.getName());
     private static final Pattern LOCAL =
             Pattern.compile("http://(localhost|127\\.[\\d.]+|\\[::1])(:\\d+)?(/|$)");
 
     /** For the service loader. */
     public LoginExtension() {}
+
+    @Override
+    public String optionPrefix() {
+        return PREFIX;
+    }
 
     @Override
     public List<Option<?>> options() {
@@ -35,6 +42,14 @@ public final class LoginExtension implements Extension {
     @Override
     public void extend(Application application) {
         var settings = application.settings();
+        if (settings.hasNameStarting(PREFIX)
+                || settings.has(HttpOptions.TLS_CLIENT_TRUST)
+                || settings.hasNameEnding(ServiceLogins.SUFFIX)) {
+            addLogins(application, settings);
+        }
+    }
+
+    private static void addLogins(Application application, Settings settings) {
         if (!settings.get(LoginOptions.SIGNING_KEYS).isEmpty()) {
             SigningKeys.check(settings);
         }

@@ -44,7 +44,8 @@ public final class LoginPages implements Surface {
     @Override
     public Mount mount(Mounted application) {
         var settings = application.settings();
-        if (settings.get(LoginOptions.ISSUER).isEmpty()) {
+        if (!settings.hasNameStarting(LoginExtension.PREFIX)
+                || settings.get(LoginOptions.ISSUER).isEmpty()) {
             return Mount.NOTHING;
         }
         var ownKeys = SigningKeys.of(settings);

@@ -47,6 +47,7 @@ public final class ServerPlan {
     private Optional<PortRole> forwarding = Optional.empty();
     private Optional<LentPort> lentPort = Optional.empty();
     private boolean receivesEvents;
+    private boolean staysRegistered;
 
     /** The means by which the application reaches other nodes. */
     public record Network(Registry registry, Engine engine, Clients clients, Ticker ticker) {}
@@ -146,6 +147,15 @@ public final class ServerPlan {
 
     public Optional<LentPort> lentPort() {
         return lentPort;
+    }
+
+    /** Leaves the services in the registry at the stop, for a successor on the same port. */
+    public void stayRegistered() {
+        staysRegistered = true;
+    }
+
+    public boolean staysRegistered() {
+        return staysRegistered;
     }
 
     /** Notes that events must arrive on the main port. */

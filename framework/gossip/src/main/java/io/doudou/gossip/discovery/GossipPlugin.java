@@ -23,6 +23,11 @@ public final class GossipPlugin implements RegistryPlugin {
     }
 
     @Override
+    public String optionPrefix() {
+        return "GDD_MEM_";
+    }
+
+    @Override
     public List<Option<?>> options() {
         return GossipOptions.ALL;
     }
