@@ -1,7 +1,6 @@
 package io.doudou.gossip;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.gossip.wire.Bytes;
 import io.doudou.gossip.wire.KeyRing;
 import io.doudou.option.Settings;
@@ -123,7 +122,6 @@ public final class Cluster implements AutoCloseable {
     /**
      * The reason why this member is alone although a seed accepts its connections. Never blocks.
      */
-    @Experimental
     public Optional<String> rejection() {
         return driver.seedJoiner()
                 .rejection()
