@@ -91,11 +91,15 @@ public record Service(
         return endpoints.stream().map(Endpoint::name).collect(Collectors.toSet());
     }
 
-    /** Whether one of its nodes offers an endpoint, such as {@code Greeter.Hello}. */
+    /**
+     * Whether one of its nodes offers an endpoint, such as {@code Greeter.Hello}. One with {@code
+     * doudou-lacks=*} offers none: its endpoints are on their way.
+     */
     @Experimental
     public boolean offers(Node node, String endpoint) {
+        var lacking = List.of(node.metadata().getOrDefault(LACKS, "").split(",", -1));
         return endpoints.stream().anyMatch(each -> each.name().equals(endpoint))
-                && !List.of(node.metadata().getOrDefault(LACKS, "").split(",", -1))
-                        .contains(endpoint);
+                && !lacking.contains(endpoint)
+                && !lacking.contains("*");
     }
 }

@@ -57,7 +57,7 @@ final class LibraryNode implements AutoCloseable {
         eventually(() -> send("GET /health/ready", "", "").statusCode() == 200);
     }
 
-    /** Nodes of 0.2.0 are ready before they have joined; they log this line afterwards. */
+    /** Nodes up to 0.2.0 are ready before they have joined; they log this line afterwards. */
     void awaitStarted() {
         process.await(() -> process.log().contains("listening on"));
     }

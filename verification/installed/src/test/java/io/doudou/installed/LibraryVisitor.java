@@ -57,7 +57,7 @@ final class LibraryVisitor implements AutoCloseable {
                 round(rounds.get());
                 Ticker.system().sleep(PAUSE);
             } catch (Exception | AssertionError failure) {
-                failures.add("round " + rounds + ": " + failure);
+                failures.add(Ticker.system().now() + ": " + failure);
                 return;
             }
             rounds.incrementAndGet();

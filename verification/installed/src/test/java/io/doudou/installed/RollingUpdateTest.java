@@ -36,7 +36,6 @@ import java.util.concurrent.TimeUnit;
 @Timeout(value = 20, unit = TimeUnit.MINUTES)
 class RollingUpdateTest {
 
-    private static final String PREVIOUS_RELEASE = "991f2194";
     private static final String OLD = "0a".repeat(32);
     private static final String NEW = "0b".repeat(32);
 
@@ -76,12 +75,19 @@ class RollingUpdateTest {
     }
 
     @Test
-    void theSameHoldsBesideNodesOfThePreviousRelease() throws Exception {
+    void theSameHoldsBesideNodesOfRelease010() throws Exception {
+        beginWith("dd47eba76");
+    }
+
+    @Test
+    @Tag("long")
+    void theSameHoldsBesideNodesOfRelease020() throws Exception {
+        beginWith("991f2194");
+    }
+
+    private void beginWith(String commit) throws Exception {
         updateRollBackAndRotate(
-                PackedLibrary.of(
-                        PREVIOUS_RELEASE,
-                        ReleaseZip.of(PREVIOUS_RELEASE),
-                        folder.resolve("previous")));
+                PackedLibrary.of(commit, ReleaseZip.of(commit), folder.resolve(commit)));
     }
 
     private void updateRollBackAndRotate(PackedLibrary old) throws Exception {

@@ -61,9 +61,13 @@ final class Catalogs {
     void receive(Catalog catalog, long current) {
         var known = byMember.get(catalog.member);
         var isAccepted = known != null && known.revision == current;
-        if (!isAccepted && (known != null || byMember.size() < CATALOGS_MAX)) {
+        if (!isAccepted && hasRoomFor(catalog.member)) {
             byMember.put(catalog.member, catalog);
         }
+    }
+
+    boolean hasRoomFor(String member) {
+        return byMember.containsKey(member) || byMember.size() < CATALOGS_MAX;
     }
 
     /** Keeps the catalog of an unknown member until it joins, or newer ones displace it. */

@@ -386,16 +386,17 @@ public final class GossipRegistry implements Registry {
     private List<Service> services(KnownPeer peer) {
         var meta = peer.meta();
         var offer = meta.offer();
-        var whole =
+        var name = peer.member().name();
+        var catalog =
                 offer.isComplete()
-                        ? offer.services()
-                        : catalogs.of(peer.member().name(), offer.revision())
-                                .orElseGet(
-                                        () ->
-                                                services.withKnownEndpoints(
-                                                        peer.member().name(), offer.services()));
+                        ? Optional.of(offer.services())
+                        : catalogs.of(name, offer.revision());
+        var known = catalog.orElse(offer.services());
+        var listed = known.isEmpty() ? List.of(plain(peer)) : known;
+        var isAwaited = catalog.isEmpty() && catalogs.hasRoomFor(name);
         var isSuspect = peer.member().status() == Status.SUSPECT;
-        return decorated(whole.isEmpty() ? List.of(plain(peer)) : whole, meta, isSuspect);
+        return decorated(
+                isAwaited ? services.withKnownEndpoints(name, listed) : listed, meta, isSuspect);
     }
 
     /** The single service of a member whose metadata have only go-doudou's eight keys. */

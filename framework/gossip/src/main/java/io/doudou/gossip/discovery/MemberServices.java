@@ -74,7 +74,7 @@ final class MemberServices {
     /**
      * Gives shortened services the endpoints that their nodes had before, until the member's new
      * catalog arrives. Otherwise callers would forget its methods each time that it changes its
-     * metadata.
+     * metadata. A new node {@linkplain Service#offers offers} none until then.
      */
     List<Service> withKnownEndpoints(String member, List<Service> shortened) {
         return shortened.stream().map(each -> withEndpointsOf(of(member), each)).toList();
@@ -83,6 +83,7 @@ final class MemberServices {
     private static Service withEndpointsOf(List<Service> before, Service now) {
         return before.stream()
                 .filter(each -> keys(List.of(each)).equals(keys(List.of(now))))
+                .filter(each -> !each.equals(withUnknownEndpoints(each)))
                 .findFirst()
                 .map(
                         same ->
@@ -92,7 +93,18 @@ final class MemberServices {
                                         now.metadata(),
                                         same.endpoints(),
                                         now.nodes()))
-                .orElse(now);
+                .orElseGet(() -> withUnknownEndpoints(now));
+    }
+
+    /** A node of an earlier release would refuse a new method, or run another in its place. */
+    private static Service withUnknownEndpoints(Service service) {
+        return service.withNodes(service.nodes().stream().map(MemberServices::lackingAll).toList());
+    }
+
+    private static Node lackingAll(Node node) {
+        var metadata = new HashMap<>(node.metadata());
+        metadata.put("doudou-lacks", "*");
+        return new Node(node.id(), node.address(), metadata);
     }
 
     /** The address of a member's services; empty when it has none. */

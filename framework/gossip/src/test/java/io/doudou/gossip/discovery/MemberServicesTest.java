@@ -23,7 +23,7 @@ class MemberServicesTest {
     private final MemberServices services = new MemberServices(view);
 
     @Test
-    void aNodeKeepsItsEndpointsWhileItsNewCatalogIsAwaited() {
+    void whileACatalogIsAwaitedANodeKeepsItsEndpointsAndANewOneOffersNone() {
         var known = new MemberServices(Registry.inMemory());
         var endpoints = List.of(new Endpoint("Users.Count", Shape.NONE, Shape.NONE, Map.of()));
         var whole =
@@ -39,7 +39,13 @@ class MemberServicesTest {
         assertThat(known.withKnownEndpoints("a", List.of(Service.of("users", drained))))
                 .containsExactly(whole.withNodes(drained));
         var restarted = List.of(Service.of("users", List.of(new Node("2", "http://a", Map.of()))));
-        assertThat(known.withKnownEndpoints("a", restarted)).isEqualTo(restarted);
+        for (int update = 0; update < 2; update++) {
+            known.replace("a", known.withKnownEndpoints("a", restarted));
+            var beside = whole.withNodesOf(List.of(whole, known.of("a").getFirst()));
+            assertThat(beside.nodes())
+                    .filteredOn(node -> beside.offers(node, "Users.Count"))
+                    .isEqualTo(whole.nodes());
+        }
     }
 
     @Test

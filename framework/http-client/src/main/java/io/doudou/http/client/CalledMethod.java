@@ -69,8 +69,8 @@ final class CalledMethod {
     }
 
     /**
-     * Leaves out the nodes that announce only other methods. If all do, all stay: the method may
-     * have another name there, and the same route.
+     * Leaves out the nodes that announce only other methods, or are about to announce theirs. If
+     * all do, all stay: the method may have another name there, and the same route.
      */
     private List<Node> withMethod(Peers.View view) {
 
@@ -80,7 +80,8 @@ final class CalledMethod {
             for (var node : version.nodes()) {
                 if (version.offers(node, procedure)) {
                     isAnnounced |= view.peers().containsKey(node.id());
-                } else if (!version.endpoints().isEmpty()) {
+                } else if (!version.endpoints().isEmpty()
+                        || node.metadata().containsKey("doudou-lacks")) {
                     lacking.add(node.id());
                 }
             }
