@@ -41,7 +41,7 @@ final class CertificateAuthenticator implements Authenticator {
      */
     static CertificateAuthenticator of(Settings settings) {
         var roles = new HashMap<String, Set<String>>();
-        for (var entry : LoginOptions.parts(settings.get(LoginOptions.CERTIFICATES))) {
+        for (var entry : CallerEntries.of(settings, LoginOptions.CERTIFICATES, '=')) {
             var equals = entry.indexOf('=');
             if (equals < 1) {
                 throw new IllegalArgumentException(

@@ -34,7 +34,7 @@ final class Secrets {
      */
     static Secrets of(Settings settings, Option<String> option) {
         var entries = new ArrayList<Entry>();
-        for (var text : LoginOptions.parts(settings.get(option))) {
+        for (var text : CallerEntries.of(settings, option, ':')) {
             var parts = text.split(":", 3);
             if (parts.length < 2 || parts[0].isBlank() || parts[1].isBlank()) {
                 throw new IllegalArgumentException(
