@@ -48,6 +48,7 @@ public final class Database implements Resource {
     private final DriverSource driver;
     private final MemoryDatabase memory;
     private final ConnectionPool pool;
+    private final UserRotation userRotation;
     private final CurrentSession sessions = new CurrentSession();
     private final SerialTurns serialTurns;
     private final CommitTurns commitTurns;
@@ -81,6 +82,7 @@ public final class Database implements Resource {
         this.memory = MemoryDatabase.keep(address);
         var connector = new RetryingConnector(driver, ticker);
         this.pool = pool(connector, dialect, connectionsMax, timeout);
+        this.userRotation = new UserRotation(driver, pool, ticker);
     }
 
     /**
@@ -146,6 +148,8 @@ public final class Database implements Resource {
             boolean showsValues = settings.get(DatabaseOptions.SQL_LOG_VALUES);
             database.addListener(new StatementLog(database.dialect, showsValues, database.ticker));
         }
+        database.userRotation.start(
+                settings, name.equals(MAIN) ? DatabaseOptions.URL : DatabaseOptions.url(name));
         return database;
     }
 
@@ -461,6 +465,7 @@ public final class Database implements Resource {
     /** Closes all connections; running statements fail. */
     @Override
     public void close() {
+        userRotation.close();
         pool.close();
         memory.close();
     }

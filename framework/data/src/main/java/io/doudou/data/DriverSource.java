@@ -112,6 +112,10 @@ final class DriverSource implements DataSource {
         return (at.equals(address) ? driver : driver(at)).getConnection();
     }
 
+    RotatingLogin login() {
+        return login;
+    }
+
     /** Why the last attempt failed, if the server refused its login. */
     Optional<SQLException> refusedLogin() {
         return login.refusal();

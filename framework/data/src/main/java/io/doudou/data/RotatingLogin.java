@@ -23,6 +23,9 @@ final class RotatingLogin {
             Pattern.compile(
                     "(?i)(?<=[?&])(?:user|password)=[^&]*|;(?:user|password)=[^;]*|(?<=://)[^/?]*@");
 
+    private static final Pattern PASSWORD_IN_URL =
+            Pattern.compile("(?i)(?<=[?&])password=[^&]*|;password=[^;]*|:[^:/?]*@");
+
     /** The class of SQL states for a refused login. */
     private static final String REFUSED = "28";
 
@@ -57,6 +60,21 @@ final class RotatingLogin {
             }
             return logIn(previous, connector);
         }
+    }
+
+    /** Identifies the user of the last login that worked. */
+    DatabaseAddress user() {
+        return withoutPassword(working);
+    }
+
+    /** Whether the files name another user than {@link #user}. */
+    boolean hasNewUser() {
+        return !withoutPassword(current(working)).equals(user());
+    }
+
+    private static DatabaseAddress withoutPassword(DatabaseAddress address) {
+        var url = PASSWORD_IN_URL.matcher(address.url()).replaceAll("");
+        return new DatabaseAddress(url, address.user(), "");
     }
 
     /** Why the last attempt failed, if the server refused its login. */

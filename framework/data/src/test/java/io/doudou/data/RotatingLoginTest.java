@@ -59,6 +59,18 @@ class RotatingLoginTest {
     }
 
     @Test
+    void aFullPoolMovesToTheUserThatItsFileNames() throws IOException {
+        SERVER.execute("create or replace user heir identified by 'second'");
+        SERVER.execute("grant all on *.* to heir");
+        save(url + "&password=first");
+        try (var database = open(Map.of("GDD_DB_URL_FILE", "secret"))) {
+            assertThat(database.jooq().fetchValue("select current_user()")).isEqualTo("shop@%");
+            save(url.replace("user=shop", "user=heir") + "&password=second");
+            eventually(() -> "heir@%".equals(database.jooq().fetchValue("select current_user()")));
+        }
+    }
+
+    @Test
     void aPoolNeverMovesToAnotherDatabase() throws IOException {
         save(url + "&password=first");
         try (var database = open(Map.of("GDD_DB_URL_FILE", "secret"))) {
