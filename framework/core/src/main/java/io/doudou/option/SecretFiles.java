@@ -27,12 +27,15 @@ final class SecretFiles {
         this.folder = folder;
     }
 
-    /** Secrets, and the built-in user names that are mounted with them. */
+    /** Secrets, the built-in user names that go with them, and addresses, which may have both. */
     static boolean mayHold(Option<?> option) {
         var key = option.key();
         return option.isSecret()
                 || key.equals("DB_USER")
-                || (key.startsWith("GDD_") && key.endsWith("_USER"));
+                || (key.startsWith("GDD_")
+                        && (key.endsWith("_USER")
+                                || key.endsWith("_ADDRESS")
+                                || key.endsWith("_SERVERS")));
     }
 
     SecretFiles unread() {

@@ -44,6 +44,14 @@ class SecretFilesTest {
     }
 
     @Test
+    void anAddressWithAPasswordComesFromAFile() throws IOException {
+        save("redis://shop:secret@cache\n");
+        var settings = load(Map.of("GDD_REDIS_ADDRESS_FILE", "secret"));
+        assertThat(settings.get(Option.text("GDD_REDIS_ADDRESS", "")))
+                .isEqualTo("redis://shop:secret@cache");
+    }
+
+    @Test
     void aFileWithoutAValueStopsTheStart() throws IOException {
         assertMistake("GDD_MANAGE_PASS_FILE in the environment names no file");
         save("\n");

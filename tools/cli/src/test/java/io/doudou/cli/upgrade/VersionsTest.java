@@ -33,8 +33,8 @@ class VersionsTest {
 
     @Test
     void aSnapshotIsNeitherBeforeNorAfterItsRelease() {
-        assertThat(Versions.isNewer("0.3.0-SNAPSHOT", "0.2.0")).isFalse();
-        assertThat(Versions.isNewer("0.2.0", "0.3.0-SNAPSHOT")).isFalse();
-        assertThat(Versions.isNewer("0.3.0-SNAPSHOT", "0.1.0")).isTrue();
+        assertThat(Versions.isNewer("0.2.0-SNAPSHOT", "0.2.0")).isFalse();
+        assertThat(Versions.isNewer("0.2.0", "0.2.0-SNAPSHOT")).isFalse();
+        assertThat(Versions.isNewer("0.2.0-SNAPSHOT", "0.1.0")).isTrue();
     }
 }
