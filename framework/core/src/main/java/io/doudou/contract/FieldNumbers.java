@@ -84,9 +84,8 @@ public final class FieldNumbers {
         var members = new ArrayList<Member>();
         block.present().values().forEach(member -> members.add(numbered(member)));
         for (var old : unclaimed) {
-            // A .proto file reserves its own numbers.
-            if (old.kind().hasName() && !old.has(Attribute.FIXED)) {
-                members.add(Member.removed(old.kind(), old.name(), old.type(), old.number()));
+            if (old.kind().hasName()) {
+                members.add(old.asRemoved());
             }
         }
         return new Block(block.kind(), block.name(), block.attributes(), members);
@@ -109,6 +108,9 @@ public final class FieldNumbers {
 
     private boolean isContinuedBy(Member old, Member now) {
         if (!old.name().equals(now.name()) && !old.key().equals(now.key())) {
+            return false;
+        }
+        if (old.has(Attribute.FIXED) && now.has(Attribute.FIXED) && old.number() != now.number()) {
             return false;
         }
         return (old.has(Attribute.REMOVED) && old.type().equals(now.type()))

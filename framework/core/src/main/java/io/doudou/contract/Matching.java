@@ -44,9 +44,13 @@ final class Matching {
         var later = operations(after);
         var byKey = new HashMap<List<String>, Operation>();
         later.forEach(each -> each.keys().forEach(key -> byKey.putIfAbsent(key, each)));
-        operations(before).forEach(old -> match(old, byKey));
+        var earlier = operations(before);
+        earlier.forEach(old -> match(old, byKey));
         var matched = matches.stream().map(each -> each.location("")).collect(Collectors.toSet());
         added = later.stream().filter(each -> !matched.contains(each.location())).toList();
+        added.stream()
+                .filter(each -> each.block().kind() == Block.Kind.TOPIC)
+                .forEach(topic -> matchRedeclared(topic, earlier));
         // The list grows meanwhile, until all types are reached.
         for (int i = 0; i < matches.size(); i++) {
             matchTypesOf(matches.get(i));
@@ -71,6 +75,16 @@ final class Matching {
             }
         }
         removed.add(old);
+    }
+
+    /** All interfaces that declare a topic read each other's events. */
+    private void matchRedeclared(Operation topic, List<Operation> earlier) {
+        for (var old : earlier) {
+            if (old.block().kind() == Block.Kind.TOPIC
+                    && old.block().name().equals(topic.block().name())) {
+                matches.add(new Match(old.section(), old.block(), topic.section(), topic.block()));
+            }
+        }
     }
 
     private void matchTypesOf(Match owner) {

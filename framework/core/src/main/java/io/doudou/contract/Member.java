@@ -62,6 +62,18 @@ public record Member(
                 Map.of(Attribute.REMOVED, ""));
     }
 
+    /** A fixed number stays so, because a {@code .proto} file may give it to several names. */
+    Member asRemoved() {
+        return has(Attribute.FIXED)
+                ? new Member(
+                        kind,
+                        name,
+                        type,
+                        number,
+                        Map.of(Attribute.FIXED, "", Attribute.REMOVED, ""))
+                : removed(kind, name, type, number);
+    }
+
     public boolean has(Attribute attribute) {
         return attributes.containsKey(attribute);
     }

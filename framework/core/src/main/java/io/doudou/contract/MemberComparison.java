@@ -198,7 +198,16 @@ final class MemberComparison {
 
     private void added(Member now) {
         boolean isParameter = match.after.kind() == Block.Kind.METHOD;
-        if (now.kind().isAlternative()) {
+        var owner =
+                match.before.members().stream()
+                        .filter(each -> losesNumberTo(each, now))
+                        .findFirst();
+        if (owner.isPresent()) {
+            var change =
+                    "has the number %d of the removed %s"
+                            .formatted(now.number(), owner.get().name());
+            report(now, now, change, "Choose another number", Direction.BOTH);
+        } else if (now.kind().isAlternative()) {
             report(now, now, "is new", "", Direction.OLD_READERS);
         } else if (now.kind() == Member.Kind.FAILS) {
             report(now, now, "have another form", "", Direction.BOTH);
@@ -222,12 +231,19 @@ final class MemberComparison {
         }
     }
 
+    private static boolean losesNumberTo(Member old, Member now) {
+        return old.has(Attribute.REMOVED)
+                && old.number() != Member.NO_NUMBER
+                && old.number() == now.number()
+                && !old.name().equals(now.name());
+    }
+
     private void addedOptional(Member now) {
         var earlier =
-                match.before.members().stream().filter(each -> isReusedBy(each, now)).findFirst();
+                match.before.members().stream().filter(each -> losesNameTo(each, now)).findFirst();
         if (earlier.isPresent()) {
             var change =
-                    "has the name or number of the removed %s %s"
+                    "has the name of the removed %s %s"
                             .formatted(earlier.get().type(), earlier.get().name());
             report(now, now, change, "Choose another", Direction.NEW_READERS);
         } else if (match.before.attributes().containsKey(Attribute.CLOSED)
@@ -274,14 +290,10 @@ final class MemberComparison {
         return member.name().replace("_", "").toLowerCase(Locale.ROOT);
     }
 
-    private static boolean isReusedBy(Member old, Member now) {
-        if (old.name().equals(now.name())) {
-            return !old.type().equals(Member.UNKNOWN_TYPE)
-                    && !TypeNames.nonNull(old.type()).equals(TypeNames.nonNull(now.type()));
-        }
-        return now.number() != Member.NO_NUMBER
-                && old.number() == now.number()
-                && old.has(Attribute.REMOVED);
+    private static boolean losesNameTo(Member old, Member now) {
+        return old.name().equals(now.name())
+                && !old.type().equals(Member.UNKNOWN_TYPE)
+                && !TypeNames.nonNull(old.type()).equals(TypeNames.nonNull(now.type()));
     }
 
     /**

@@ -162,6 +162,81 @@ class ContractTest {
                         "fee int? #5");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    ''                                 | Optional<String> city
+                    ''                                 | String city
+                    , @OnWire(3) Optional<String> note | Optional<String> city
+                    """)
+    void aNumberThatAProtoFileGaveUpIsNotUsedAgain(String kept, String added) throws IOException {
+        writeMessage(", @OnWire(2) Optional<String> note");
+        release();
+        writeMessage(kept);
+        var recorded = release();
+        assertThat(release()).isEqualTo(recorded);
+        writeMessage(kept + ", @OnWire(2) " + added);
+
+        assertThat(compile().errors())
+                .singleElement()
+                .asString()
+                .contains("Order.city has the number 2 of the removed note");
+    }
+
+    @Test
+    void aFieldOfAProtoFileMayReturnWithItsNumber() throws IOException {
+        var note = ", @OnWire(2) Optional<String> note";
+        writeMessage(note);
+        var first = release();
+        writeMessage("");
+        release();
+        writeMessage(note);
+
+        assertThat(compile().problems()).isEmpty();
+        assertThat(sections().text()).isEqualTo(first);
+    }
+
+    private void writeMessage(String fields) throws IOException {
+        write(
+                "Orders",
+                """
+                @Service public interface Orders {
+                  record Order(@OnWire(1) long cents%s) {}
+                  void postOrder(Order order);
+                }
+                """
+                        .formatted(fields));
+    }
+
+    @Test
+    void aSecondInterfaceOfAReleasedTopicMustAgreeWithTheFirst() throws IOException {
+        var topics =
+                """
+                public interface %s {
+                  @Topic("placed") void placed(Sale event);
+                  record Sale(%s) {}
+                }
+                """;
+        write("Events", topics.formatted("Events", "long id, long cents"));
+        release();
+        write("News", topics.formatted("News", "long cents, long id"));
+        assertThat(compile().problems()).isEmpty();
+        clean();
+        write("News", topics.formatted("News", "long id, String cents"));
+
+        assertThat(compile().errors())
+                .singleElement()
+                .asString()
+                .startsWith("News.java:3 Sale.cents changed from long to string");
+
+        clean();
+        release();
+        write("Orders", SERVICE.replace("void post", "int getCount(); void post"));
+        assertThat(compile().problems()).as("once it is accepted").isEmpty();
+    }
+
     @Test
     void theFirstContractTakesOverTheFieldNumberFile() throws IOException {
         var lock = Files.createDirectories(output.resolve("shop")).resolve("Orders.proto.lock");
