@@ -93,12 +93,17 @@ class ContractReleaseTest {
     void mavenCompilesAgainWhatWasBuiltDespiteABreak() throws IOException {
         succeeding(project, "svc", "contract");
         succeeding(project, "run", "--check");
-        var state = Files.createDirectories(project.resolve("api/target/maven-status"));
+        var state =
+                project.resolve(
+                        "api/target/maven-status/maven-compiler-plugin/compile/default-compile");
+        var inputs = Files.createFile(state.resolve("inputFiles.lst"));
         var source = project.resolve("api/src/main/java/shop/Shop.java");
         Files.writeString(source, Files.readString(source).replace("int id", "int number"));
 
         assertThat(succeeding(project, "run", "--check")).contains("getItem.id was renamed");
-        assertThat(state).doesNotExist();
+        assertThat(inputs).doesNotExist();
+        assertThat(Files.readAllLines(state.resolve("createdFiles.lst")))
+                .contains("shop/Shop.class", Contract.FOLDER + "shop.Shop");
     }
 
     private String release(Map<String, String> environment) {

@@ -245,7 +245,6 @@ public final class Build {
         var compilation = compiled(module);
         if (compilation.succeeded()) {
             write(module, compilation);
-            ModuleContract.recheckInMaven(module);
             finish(module);
         }
         return compilation;
@@ -287,6 +286,7 @@ public final class Build {
         try {
             writeClasses(module, compilation);
             writeSources(module, compilation);
+            MavenState.recordOutputs(module, compilation.classes().keySet());
             FileTree.copy(module.resources(), module.classes());
         } catch (IOException broken) {
             throw new Failure("cannot write into " + module.folder() + ": " + broken, broken);

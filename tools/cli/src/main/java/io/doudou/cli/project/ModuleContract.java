@@ -5,7 +5,6 @@ import io.doudou.contract.Comparison;
 import io.doudou.contract.Contract;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -93,7 +92,7 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
      */
     static void recheckInMaven(Module module) {
         if (Files.exists(module.folder().resolve(PATH)) && !isIntact(module)) {
-            recompileInMaven(module);
+            MavenState.invalidate(module);
         }
     }
 
@@ -109,7 +108,7 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
     static void recompileIfChanged(Module module) {
         var file = module.folder().resolve(PATH);
         if (Files.exists(file) && Build.modified(file).compareTo(lastBuild(module)) >= 0) {
-            recompileInMaven(module);
+            MavenState.invalidate(module);
         }
     }
 
@@ -117,13 +116,5 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
         return Files.exists(module.startStamp())
                 ? Build.modified(module.startStamp())
                 : FileTime.fromMillis(0);
-    }
-
-    private static void recompileInMaven(Module module) {
-        try {
-            FileTree.delete(module.folder().resolve("target/maven-status"));
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
     }
 }
