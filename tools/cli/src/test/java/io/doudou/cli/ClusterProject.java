@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ final class ClusterProject {
     private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     final Map<String, String> environment = new HashMap<>();
+
+    /** Added to each call of kubectl that a command makes. */
+    final List<String> kubectlFlags = new ArrayList<>();
 
     private final ControlPlane cluster;
     private final Kubelet kubelet;
@@ -93,7 +97,10 @@ final class ClusterProject {
     CommandRun runExactly(String line, Predicate<Program> isRun) {
         var shell =
                 new ChangedShell(
-                        it -> isRun.test(it) ? cluster.connected(it) : Program.in(folder, "false"));
+                        it ->
+                                isRun.test(it)
+                                        ? cluster.connected(it.with(kubectlFlags))
+                                        : Program.in(folder, "false"));
         return CommandRun.of(shell, folder, environment, new KubeletTicker(), line.split(" "));
     }
 

@@ -47,6 +47,7 @@ class DeployTest {
                 .stub("annotate --local", settings(6060) + "," + statefulSet(2, 0, 0) + ",")
                 .stubFailure("get horizontalpodautoscalers", 1, "Error from server (Forbidden)")
                 .stub("get deployments,statefulsets", list())
+                .stub("get pods --selector=app=usersvc --show-managed-fields", list())
                 .stub("get pods --selector=app=usersvc --request-timeout=10s -o json", list());
         Files.writeString(
                 folder.resolve(".env"),

@@ -357,6 +357,81 @@ class DeployToClusterTest {
     }
 
     @Test
+    void aLoginThatCannotListAutoscalersIsWarnedWhenTheNumberOfNodesChanges() {
+        orders.kubectl(
+                "create role ci --verb=* --resource=deploy,sts,rs,po,svc,cm,secrets,pdb,netpol");
+        orders.kubectl("create rolebinding ci --role=ci --user=ci");
+        orders.kubectlFlags.add("--as=ci");
+        orders.succeeds("deploy");
+        assertThat(orders.succeeds("deploy --dry-run")).doesNotContain("warning");
+        orders.kubectl("scale deployment/orders --replicas=2");
+
+        assertThat(orders.succeeds("deploy"))
+                .contains("from 2 to 1 nodes, and your login may not list");
+    }
+
+    @Test
+    void aPodWhoseImageWasEditedIsNoSuccess() {
+        orders.succeeds("deploy");
+        orders.kubectl("set image pods --all orders=shop:other");
+
+        assertThat(orders.fails("deploy")).contains("was edited to run shop:other");
+
+        orders.kubectl("delete pods --all");
+        orders.succeeds("deploy");
+    }
+
+    @Test
+    void aPodOfOthersWithTheLabelsOfTheServiceIsNamed() throws IOException {
+        orders.useGossip(true);
+        orders.kubectl("run left --image=shop:old --labels=app=orders");
+
+        assertThat(orders.succeeds("deploy"))
+                .contains("Pod left is not from this file")
+                .containsOnlyOnce("warning");
+    }
+
+    @Test
+    void aKeyThatLeavesASecretOfTheFileLeavesThePods() throws IOException {
+        orders.edit("( +)envFrom:\n", "$0$1  - secretRef: {name: more}\n");
+        orders.edit(
+                "\\z",
+                "---\n"
+                    + "{apiVersion: v1, kind: Secret, metadata: {name: more}, stringData: {A: a, B:"
+                    + " b}}");
+        orders.succeeds("deploy");
+        orders.edit(", B: b", "");
+
+        orders.succeeds("deploy");
+
+        assertThat(orders.inPods("A")).containsExactly("a");
+        assertThat(orders.inPods("B")).containsExactly("");
+    }
+
+    @Test
+    void aDeploymentWithoutPodsIsNoRevisionThatWorked() throws IOException {
+        orders.succeeds("deploy");
+        orders.push("broken");
+        orders.edit("replicas: 1", "replicas: 0");
+        orders.succeeds("deploy");
+        orders.edit("replicas: 0", "replicas: 1");
+        orders.fails("deploy");
+
+        orders.succeeds("deploy --undo");
+
+        assertThat(orders.inPods(Kubelet.IMAGE)).containsExactly("shop:v1");
+    }
+
+    @Test
+    void anObjectThatIsBeingDeletedIsNoSuccess() {
+        orders.succeeds("deploy");
+        orders.kubectl("patch service orders -p {\"metadata\":{\"finalizers\":[\"a.b/c\"]}}");
+        orders.kubectl("delete service orders --wait=false");
+
+        assertThat(orders.fails("deploy")).contains("the Service orders is being deleted");
+    }
+
+    @Test
     void aHistoryOfALaterReleaseIsNotOverwritten() {
         orders.kubectl(
                 "create secret generic doudou-history.orders"

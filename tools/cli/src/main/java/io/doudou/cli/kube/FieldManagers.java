@@ -28,6 +28,14 @@ final class FieldManagers {
         return entries(live).stream().map(it -> it.at("manager").text()).distinct().toList();
     }
 
+    /** Whether a container has its image from another program than the one that created the pod. */
+    static boolean hasEditedImage(KubeObject pod, Json container) {
+        return entries(pod).stream()
+                .map(it -> it.at(FIELDS))
+                .filter(it -> !it.at("f:metadata").has("f:generateName"))
+                .anyMatch(it -> it.at("f:spec", "f:containers", key(container)).has("f:image"));
+    }
+
     /** Makes the next apply of a workload or ConfigMap leave just the settings that it names. */
     static void prepare(KubeObject live, KubeObject wanted, Kubectl kubectl) {
         var others = new ArrayList<>(entries(live));
@@ -84,7 +92,7 @@ final class FieldManagers {
         }
         var paths = new ArrayList<List<String>>();
         for (var container : wanted.podSpec().at("containers").elements()) {
-            var key = "k:" + Json.object().put("name", container.at("name")).compact();
+            var key = key(container);
             for (var field : CONTAINER_SETTINGS) {
                 paths.add(
                         List.of(
@@ -98,6 +106,10 @@ final class FieldManagers {
             }
         }
         return paths;
+    }
+
+    private static String key(Json container) {
+        return "k:" + Json.object().put("name", container.at("name")).compact();
     }
 
     private static List<Json> entries(KubeObject live) {

@@ -84,13 +84,18 @@ record History(
     }
 
     /**
-     * After a deployment has worked.
+     * After a deployment has worked. One without any pod proves nothing, and makes no revision.
      *
      * @param live the cluster's versions of the objects
      */
     History finished(List<KubeObject> objects, List<KubeObject> live) {
         var all = new ArrayList<>(revisions);
         if (!unscaled(objects).equals(unscaled(lastWorking()))) {
+            var workloads = Workload.in(live);
+            if (!workloads.isEmpty()
+                    && workloads.stream().allMatch(it -> it.desiredReplicas() == 0)) {
+                return begun(objects);
+            }
             all.add(objects);
         }
         return new History(secret, all, names(objects), fingerprint(live));

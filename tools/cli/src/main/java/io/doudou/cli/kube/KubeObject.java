@@ -84,6 +84,10 @@ record KubeObject(Json json) {
                 && json.at("apiVersion").text().matches(BUILT_IN_VERSION);
     }
 
+    boolean isBeingDeleted() {
+        return json.at("metadata").has("deletionTimestamp");
+    }
+
     /** The pod of a workload. */
     Json podSpec() {
         return json.at("spec", "template", "spec");

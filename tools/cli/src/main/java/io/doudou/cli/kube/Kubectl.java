@@ -178,15 +178,15 @@ public final class Kubectl {
         return KubeObject.in(json("get", "deployments,statefulsets"));
     }
 
-    /** All objects of a kind; none if the login has no right to list them. */
-    List<KubeObject> listIfAllowed(String kind) {
+    /** All objects of a kind; empty if the login has no right to list them. */
+    Optional<List<KubeObject>> listIfAllowed(String kind) {
         var program = program("get", kind, "-o", "json");
         var result = run(program);
         if (result.succeeded()) {
-            return KubeObject.in(json(program, result));
+            return Optional.of(KubeObject.in(json(program, result)));
         }
         if (result.errors().contains("(Forbidden)")) {
-            return List.of();
+            return Optional.empty();
         }
         throw failure(program, result);
     }

@@ -1,8 +1,12 @@
 package io.doudou.cli.kube;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.cli.project.Failure;
+import io.doudou.codec.tree.Json;
 
 import java.nio.file.Path;
+import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,7 +24,27 @@ record ManifestFile(Path path, List<KubeObject> objects) {
             throw new Failure(
                     path.getFileName() + " has no objects; delete it, and run doudou svc push");
         }
-        return new ManifestFile(path, objects);
+        return new ManifestFile(
+                path, objects.stream().map(it -> it.is("Secret") ? encoded(it) : it).toList());
+    }
+
+    /**
+     * Moves {@code stringData} to {@code data}, or the cluster would keep a key that leaves the
+     * file.
+     */
+    private static KubeObject encoded(KubeObject secret) {
+        var encoded = secret;
+        for (var entry : secret.json().at("stringData").members().entrySet()) {
+            if (entry.getValue() instanceof Json.Text value) {
+                var base64 = Base64.getEncoder().encodeToString(value.text().getBytes(UTF_8));
+                encoded =
+                        encoded.without("stringData", entry.getKey())
+                                .with(Json.of(base64), "data", entry.getKey());
+            }
+        }
+        return encoded.json().at("stringData").equals(Json.object())
+                ? encoded.without("stringData")
+                : encoded;
     }
 
     /** The namespace that the first workload names. */

@@ -137,6 +137,17 @@ final class Plan {
         }
     }
 
+    /** The cluster accepts changes to an object that it is deleting, and then deletes it. */
+    void requireNoDeletions() {
+        for (var object : existing()) {
+            if (object.isBeingDeleted()) {
+                throw new Failure(
+                        "the %s is being deleted; wait until it is gone, and run the command again"
+                                .formatted(object));
+            }
+        }
+    }
+
     /**
      * Releases up to 0.2.0 kept settings that were added by hand, so the service may depend on
      * them.

@@ -24,6 +24,7 @@ final class Reconciliation {
      * @param keepsReplicas whether running workloads keep their numbers of nodes
      */
     Reconciliation(Plan plan, boolean keepsReplicas, Kubectl kubectl, Terminal terminal) {
+        plan.requireNoDeletions();
         this.plan = plan;
         this.kubectl = kubectl;
         this.terminal = terminal;
@@ -69,7 +70,10 @@ final class Reconciliation {
             rollout.await(workload, canUndo);
         }
         removeObsolete(rollout);
-        if (history.finished(plan.wanted(), applied).save(kubectl).revisions().isEmpty()) {
+        StrayPods.check(Workload.in(applied), kubectl, terminal);
+        var finished = history.finished(plan.wanted(), applied);
+        var saved = finished.save(kubectl);
+        if (saved.revisions().isEmpty() && !finished.revisions().isEmpty()) {
             terminal.warning("the objects have more than 1 MB, so --undo cannot come back to them");
         }
         return !plan.obsolete().isEmpty() || !applied.stream().allMatch(this::isUnchanged);
@@ -87,6 +91,7 @@ final class Reconciliation {
                                             "%s loses %s, which the file does not have"
                                                     .formatted(object, names)));
         }
+        objects.forEach(it -> replicas.warning(it).ifPresent(warnings::add));
         plan.obsolete().stream()
                 .filter(replicas::isScaled)
                 .forEach(

@@ -4,6 +4,8 @@ import io.doudou.codec.tree.Json;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Decides for each workload whether the file chooses its number of nodes, or the cluster keeps it.
@@ -12,13 +14,16 @@ final class Replicas {
 
     private final Plan plan;
     private final List<KubeObject> autoscalers = new ArrayList<>();
+    private final boolean knowsAllAutoscalers;
 
     Replicas(Plan plan, Kubectl kubectl) {
         this.plan = plan;
         plan.wanted().stream()
                 .filter(it -> it.is("HorizontalPodAutoscaler"))
                 .forEach(autoscalers::add);
-        kubectl.listIfAllowed("horizontalpodautoscalers").stream()
+        var listed = kubectl.listIfAllowed("horizontalpodautoscalers");
+        this.knowsAllAutoscalers = listed.isPresent();
+        listed.orElse(List.of()).stream()
                 .filter(it -> !it.isIn(plan.wanted()) && !it.isIn(plan.obsolete()))
                 .forEach(autoscalers::add);
     }
@@ -55,6 +60,22 @@ final class Replicas {
                 .filter(live -> live.isWorkload() && count(chosen).isNull())
                 .map(live -> chosen.with(count(live), "spec", "replicas"))
                 .orElse(chosen);
+    }
+
+    /** A warning if the file overrides a number that an unknown autoscaler may have set. */
+    Optional<String> warning(KubeObject chosen) {
+        if (knowsAllAutoscalers || !chosen.isWorkload() || count(chosen).isNull()) {
+            return Optional.empty();
+        }
+        return Stream.concat(plan.existing().stream(), plan.obsolete().stream())
+                .filter(it -> it.isWorkload() && it.name().equals(chosen.name()))
+                .findFirst()
+                .map(Replicas::count)
+                .filter(present -> !present.equals(count(chosen)))
+                .map(
+                        present ->
+                                "%s goes from %s to %s nodes, and your login may not list HorizontalPodAutoscalers; if one scales it, remove replicas from the file"
+                                        .formatted(chosen, present.text(), count(chosen).text()));
     }
 
     boolean isScaled(KubeObject workload) {

@@ -101,6 +101,17 @@ record Workload(Json json) {
                 .anyMatch(labels.at("pod-template-hash").text()::equals);
     }
 
+    /** Whether a pod is one of its own, which the labels alone do not say. */
+    boolean owns(KubeObject pod) {
+        var metadata = pod.json().at("metadata");
+        var owner =
+                isStatefulSet()
+                        ? name()
+                        : name() + "-" + metadata.at("labels", "pod-template-hash").text();
+        return metadata.at("ownerReferences").elements().stream()
+                .anyMatch(it -> it.at("name").text().equals(owner));
+    }
+
     /** Whether the status is about the latest change. */
     private boolean isObserved() {
         return status("observedGeneration") >= generation();
