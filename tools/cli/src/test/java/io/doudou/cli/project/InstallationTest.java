@@ -29,8 +29,8 @@ class InstallationTest {
               io.doudou:doudou-core:jar:1.0:compile:${home}/repository/core.jar
               io.doudou:doudou-http:jar:1.0:compile:${home}/repository/http.jar
               io.doudou:doudou-grpc:jar:1.0:runtime:${home}/repository/grpc.jar
-            io.doudou:doudou-http
-              io.doudou:doudou-http:jar:1.0:compile:${home}/repository/http.jar
+            io.doudou:doudou-http-client
+              io.doudou:doudou-http-client:jar:1.0:compile:${home}/repository/http.jar
               io.doudou:doudou-core:jar:1.0:compile:${home}/repository/core.jar
             jakarta.annotation:jakarta.annotation-api
               jakarta.annotation:jakarta.annotation-api:jar:3:compile:${home}/lib/annotation.jar
