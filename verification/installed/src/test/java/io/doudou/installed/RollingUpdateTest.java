@@ -75,6 +75,7 @@ class RollingUpdateTest {
     }
 
     @Test
+    @Tag("long")
     void theSameHoldsBesideNodesOfRelease010() throws Exception {
         beginWith("dd47eba76");
     }

@@ -27,9 +27,6 @@ public final class Build {
     private static final String SERVICE_VERSION = "-Adoudou.serviceVersion=";
     private static final String DEFAULTS = "-A" + StricterRule.PROPERTY + "=";
 
-    /** The content of a stamp: classes from the generator of another build are not current. */
-    private static final byte[] BUILDER = Release.CURRENT.id().getBytes(StandardCharsets.UTF_8);
-
     /**
      * Elements of a POM's build section that this class does not support: other processors, other
      * folders, filtered resources, other tools.
@@ -111,7 +108,7 @@ public final class Build {
 
     static boolean isCurrent(Module module) {
         try {
-            if (!FileTree.hasContent(module.stamp(), BUILDER)) {
+            if (!FileTree.hasContent(module.stamp(), stampOf(module))) {
                 return false;
             }
             var built = Files.getLastModifiedTime(module.stamp());
@@ -120,6 +117,18 @@ public final class Build {
         } catch (IOException unknown) {
             return false;
         }
+    }
+
+    /**
+     * Classes from the generator of another build are not current. Nor are those that another tool
+     * has left: a Maven build that fails deletes them.
+     */
+    private static byte[] stampOf(Module module) {
+        var classes =
+                Module.files(module.classes(), ".class").stream()
+                        .map(file -> Project.relativePath(module.classes(), file))
+                        .toList();
+        return (Release.CURRENT.id() + " " + classes.hashCode()).getBytes(StandardCharsets.UTF_8);
     }
 
     /** The POMs above a module choose its release of Doudou and the options of the compiler. */
@@ -178,7 +187,7 @@ public final class Build {
         try {
             if (Files.exists(module.startStamp())) { // A build may clean the folder.
                 var started = Files.getLastModifiedTime(module.startStamp());
-                Files.setLastModifiedTime(Files.write(module.stamp(), BUILDER), started);
+                Files.setLastModifiedTime(Files.write(module.stamp(), stampOf(module)), started);
             }
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
