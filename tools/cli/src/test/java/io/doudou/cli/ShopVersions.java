@@ -1,8 +1,11 @@
 package io.doudou.cli;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.app.Application;
+import io.doudou.cli.events.ManagementClient;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Service;
 import io.doudou.option.Settings;
@@ -145,7 +148,24 @@ final class ShopVersions implements AutoCloseable {
                 .loadClass("shop.Main")
                 .getMethod("wire", Application.class)
                 .invoke(null, node);
-        return node.start();
+        node.start();
+        if (nodes.getFirst().settings().text("GDD_MANAGE_ENABLE").orElseThrow().equals("true")) {
+            awaitKnownToSeed(node);
+        }
+        return node;
+    }
+
+    /** A node registers after it has joined, and later nodes learn only what the seed knows. */
+    private void awaitKnownToSeed(Application node) {
+        var seed =
+                new ManagementClient(
+                        nodes.getFirst().address(),
+                        ManagementClient.login("", "ada", "correct horse"));
+        eventually(
+                () ->
+                        seed.send("GET", "/registry.json", List.of())
+                                .compact()
+                                .contains(node.address()));
     }
 
     /** Asks the node that has joined last, and so knows all others. */
