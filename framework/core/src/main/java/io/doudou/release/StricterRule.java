@@ -12,7 +12,11 @@ public enum StricterRule {
     UNAPPLIED_TABLE_ATTRIBUTES(
             "0.2.0",
             "attributes of @Table, @Column and the like that do not reach the table, such as length"
-                    + " on an enum or strategy = SEQUENCE");
+                    + " on an enum or strategy = SEQUENCE"),
+    LOSSY_DAO_CALLS(
+            "0.3.0",
+            "at run time: an upsert of version 0 over a later one, an updatePresent that skips 0,"
+                    + " false or an empty value, and a DAO's stream inside a transaction");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

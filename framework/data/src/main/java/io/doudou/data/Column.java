@@ -115,6 +115,16 @@ public final class Column<T> {
         return traits.contains(trait);
     }
 
+    /** Whether an update may set it to the value of a record. */
+    boolean isUpdatable() {
+        return !is(Trait.KEY) && !is(Trait.VERSION) && !is(Trait.NOT_UPDATED);
+    }
+
+    /** Whether it may hold more characters than these. */
+    boolean isLongerThan(int characters) {
+        return size.length() == 0 || size.length() > characters;
+    }
+
     /** Whether a value counts as set. In a nullable column, zero is a deliberate value. */
     boolean isPresent(@Nullable T value) {
         return value != null && (is(Trait.NULLABLE) || !type.isAbsent(value));

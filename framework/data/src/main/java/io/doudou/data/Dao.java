@@ -33,6 +33,9 @@ import java.util.Optional;
  * <p>Updates keep the members of a JSON column that its record does not have, such as those of a
  * newer version of the program.
  *
+ * <p>Exceptions that are marked <i>strict</i> are thrown if the record was compiled with {@code
+ * doudou.defaults} 0.3.0 or later. Otherwise the call succeeds, and logs a warning once.
+ *
  * <p>On failure, methods throw a {@link DatabaseException} whose subclass indicates how to recover,
  * or a {@link ValueRefused} before the statement is sent.
  *
@@ -47,6 +50,7 @@ public abstract class Dao<R, K> {
     private final KeyedRows<R, K> rows;
     private final RowInserts<R, K> inserts;
     private final RowUpdates<R, K> updates;
+    private final LossyCalls<R> losses;
 
     /** Created lazily at the first condition, because jOOQ loads slowly. */
     private volatile @Nullable ByCondition<R> byCondition;
@@ -59,6 +63,7 @@ public abstract class Dao<R, K> {
         this.rows = new KeyedRows<>(database, sql, this, Map.of());
         this.inserts = new RowInserts<>(rows);
         this.updates = new RowUpdates<>(rows, inserts);
+        this.losses = new LossyCalls<>(database, sql, this);
     }
 
     /**
@@ -100,11 +105,22 @@ public abstract class Dao<R, K> {
     }
 
     /**
+     * As {@link #update(Object)}, but changes only these columns, whatever their values are.
+     *
+     * @throws IllegalArgumentException if one is no updatable column of this table
+     */
+    public final Optional<R> updateColumns(R row, Collection<? extends Field<?>> columns) {
+        return updates.update(row, updatable(columns));
+    }
+
+    /**
      * Updates only the columns for which the record has a value. Null is skipped, and so are zero,
      * false and an empty string or byte array in non-nullable record components.
      *
      * @return the stored record, with its new version; empty if there is no such row
      * @throws StaleRow if the row's version differs from the record's
+     * @throws IllegalArgumentException (strict) if a skipped value other than null differs from the
+     *     stored one; use {@link #updateColumns}
      */
     public final Optional<R> updatePresent(R row) {
         return updates.updatePresent(row);
@@ -112,18 +128,20 @@ public abstract class Dao<R, K> {
 
     /**
      * Inserts a row or updates the existing one. Rows are matched by key or, if the key is yet to
-     * be generated, by the first unique column, if any; null matches no row. A record with version
-     * 0 replaces any version; one with its key and a later version must have that of the row.
+     * be generated, by the first unique column, if any; null matches no row.
      *
      * @return the stored record, with its key and version
-     * @throws StaleRow if the row with this key has another version than the record
+     * @throws StaleRow if the row with this key has another version than the record (strict for a
+     *     record with version 0)
      * @throws ConstraintViolated if another row has the same value in another unique column
      */
     public final R upsert(R row) {
         return updates.upsert(row);
     }
 
-    /** As {@link #upsert}, but an existing row keeps the columns that the record leaves unset. */
+    /**
+     * As {@link #upsert}, but an existing row keeps the columns that {@link #updatePresent} skips.
+     */
     public final R upsertPresent(R row) {
         return updates.upsertPresent(row);
     }
@@ -133,12 +151,29 @@ public abstract class Dao<R, K> {
      * returns the number of rows. Increments the version, as any other update does.
      */
     public final int updateWhere(Condition where, R values) {
-        return byCondition().changes().update(where, values, false);
+        return byCondition().changes().update(where, values, sql.columns());
     }
 
-    /** As {@link #updateWhere}, but skips the columns that the record leaves unset. */
+    /**
+     * As {@link #updateWhere(Condition, Object)}, but changes only these columns.
+     *
+     * @throws IllegalArgumentException if one is no updatable column of this table
+     */
+    public final int updateColumnsWhere(
+            Condition where, R values, Collection<? extends Field<?>> columns) {
+        return byCondition().changes().update(where, values, updatable(columns));
+    }
+
+    /**
+     * As {@link #updateWhere(Condition, Object)}, but skips the columns that {@link #updatePresent}
+     * skips.
+     *
+     * @throws IllegalArgumentException (strict) if a skipped value is not null
+     */
     public final int updatePresentWhere(Condition where, R values) {
-        return byCondition().changes().update(where, values, true);
+        var present = updates.present(values);
+        losses.skipped(values, present).forEach(losses::reportSkipped);
+        return byCondition().changes().update(where, values, present);
     }
 
     /** The row with that key; empty when there is none. */
@@ -212,8 +247,11 @@ public abstract class Dao<R, K> {
      * Streams the matching rows lazily, so that any number of them needs little memory. The stream
      * holds its own connection until it is closed, and sees the data as it was when it began. A
      * streaming service method can return it.
+     *
+     * @throws IllegalStateException (strict) inside a transaction, which it cannot join
      */
     public final Source<R> stream(Condition where, OrderField<?>... order) {
+        losses.checkStream();
         return byCondition().search().stream(where, order);
     }
 
@@ -266,11 +304,18 @@ public abstract class Dao<R, K> {
     }
 
     private ByCondition<R> byCondition() {
+        database.beforeUse(sql);
         var current = byCondition;
         if (current == null) {
             var table = table();
             var plain = new PlainStatements(sql, database.dialect(), table.columns());
-            var search = new RowSearch<>(database, table, plain, this::read);
+            var search =
+                    new RowSearch<>(
+                            database,
+                            table,
+                            plain,
+                            new SortLength(database, sql, table.columns()),
+                            this::read);
             current =
                     new ByCondition<>(
                             search,
@@ -317,6 +362,18 @@ public abstract class Dao<R, K> {
         return fields.stream().<Column<?>>map(field -> sql.columns().get(index(field))).toList();
     }
 
+    private List<Column<?>> updatable(Collection<? extends Field<?>> fields) {
+        var columns = columns(fields).stream().distinct().toList();
+        for (var column : columns) {
+            if (!column.isUpdatable()) {
+                throw new IllegalArgumentException(
+                        "%s.%s is a key, a version or not updatable: leave it out"
+                                .formatted(sql.name(), column.name()));
+            }
+        }
+        return columns;
+    }
+
     private int index(Field<?> field) {
         int index = Arrays.asList(table().columns()).indexOf(field);
         if (index < 0) {
@@ -352,6 +409,11 @@ public abstract class Dao<R, K> {
     /** Returns a copy with the version incremented; the record itself if it has no version. */
     protected R withNextVersion(R row) {
         return row;
+    }
+
+    /** Whether calls that may lose a value throw instead of warning. */
+    protected boolean isStrict() {
+        return false;
     }
 
     /** The queries and updates that use conditions. */

@@ -53,6 +53,8 @@ public final class Database implements Resource {
     private final SerialTurns serialTurns;
     private final CommitTurns commitTurns;
     private final PageLimit pageLimit;
+    private final TableWarnings warnings = new TableWarnings();
+    private final SqliteInspection inspection;
     private final Ticker ticker = Ticker.system();
     private final Random jitter = new Random();
 
@@ -75,6 +77,7 @@ public final class Database implements Resource {
         this.name = name;
         this.pageLimit = pageLimit;
         this.address = address;
+        this.inspection = new SqliteInspection(address.url(), warnings);
         this.dialect = Dialect.ofUrl(address.url());
         this.serialTurns = new SerialTurns(dialect, timeout);
         this.commitTurns = new CommitTurns(address.url());
@@ -183,6 +186,15 @@ public final class Database implements Resource {
     /** The SQL dialect of this database. */
     public Dialect dialect() {
         return dialect;
+    }
+
+    TableWarnings warnings() {
+        return warnings;
+    }
+
+    /** Called before a DAO uses its table. */
+    void beforeUse(TableSql table) {
+        inspection.beforeUse(this, table);
     }
 
     PageLimit pageLimit() {

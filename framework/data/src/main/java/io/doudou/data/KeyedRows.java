@@ -241,6 +241,7 @@ record KeyedRows<R, K>(
 
     /** Runs a statement whose values all come from records. */
     <T extends @Nullable Object> T run(Database.Statement<T> work) {
+        database.beforeUse(sql);
         try {
             return database.direct(work);
         } catch (StatementRefused refused) {

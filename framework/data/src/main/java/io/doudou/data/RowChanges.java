@@ -44,13 +44,13 @@ record RowChanges<R>(
     }
 
     /** Sets the matching rows to a record's values, except the key, and increments the version. */
-    int update(Condition where, R row, boolean isPresentOnly) {
-        var json = sql.updatesJson() ? JsonUpdate.of(writer, row) : null;
+    int update(Condition where, R row, List<Column<?>> changed) {
+        var json =
+                changed.stream().anyMatch(JsonUpdate::concerns) ? JsonUpdate.of(writer, row) : null;
         if (json == null || json.columns().isEmpty()) {
-            return database.changing(() -> updateNow(where, row, isPresentOnly, Map.of()));
+            return database.changing(() -> updateNow(where, row, changed, Map.of()));
         }
-        return database.transaction(
-                () -> updateNow(where, row, isPresentOnly, merged(json, where)));
+        return database.transaction(() -> updateNow(where, row, changed, merged(json, where)));
     }
 
     private Map<Column<?>, String> merged(JsonUpdate json, Condition where) {
@@ -76,15 +76,16 @@ record RowChanges<R>(
     }
 
     private int updateNow(
-            Condition where, R row, boolean isPresentOnly, Map<Column<?>, String> documents) {
-        var given = given(row, isPresentOnly);
+            Condition where, R row, List<Column<?>> changed, Map<Column<?>, String> documents) {
+        var given = given(row, changed);
         if (given.isEmpty()) {
             return 0;
         }
         var plain = statements.of(where);
         if (plain == null) {
             documents.forEach(
-                    (column, json) -> given.put(column, DSL.val(json, JsonType.VERBATIM.jooq())));
+                    (column, json) ->
+                            given.replace(column, DSL.val(json, JsonType.VERBATIM.jooq())));
             return database.jooqOfDaos().update(table).set(byField(given)).where(where).execute();
         }
         var update = sql.updateRows(List.copyOf(given.keySet()));
@@ -102,8 +103,8 @@ record RowChanges<R>(
                 });
     }
 
-    private Map<Column<?>, @Nullable Object> given(R row, boolean isPresentOnly) {
-        var given = new UpdateCells(database.dialect(), isPresentOnly);
+    private Map<Column<?>, @Nullable Object> given(R row, List<Column<?>> changed) {
+        var given = new UpdateCells(database.dialect(), changed);
         try {
             writer.write(row, given);
         } catch (SQLException impossible) {

@@ -23,23 +23,29 @@ import java.util.Objects;
  * PlainQuery plain}, otherwise with jOOQ's SQL. Thread-safe.
  */
 record RowSearch<R>(
-        Database database, RecordTable<R> table, PlainStatements statements, RowMapper<R> mapper) {
+        Database database,
+        RecordTable<R> table,
+        PlainStatements statements,
+        SortLength sortLength,
+        RowMapper<R> mapper) {
 
     List<R> rows(Condition where, OrderField<?>... order) {
+        var each = sortLength.watching(mapper, order);
         var plain = statements.of(where, order);
         return database.retryingRead(
                 () ->
                         plain == null
-                                ? read(query(database.jooqOfDaos(), where, order), mapper)
-                                : database.direct(connection -> rows(connection, plain)));
+                                ? read(query(database.jooqOfDaos(), where, order), each)
+                                : database.direct(connection -> rows(connection, plain, each)));
     }
 
     /** Up to {@code limit} rows after the first {@code offset}, as this mapper reads them. */
     <T> List<T> rows(
-            Condition where, long limit, long offset, RowMapper<T> each, OrderField<?>... order) {
+            Condition where, long limit, long offset, RowMapper<T> reader, OrderField<?>... order) {
         if (limit == 0) {
             return List.of();
         }
+        var each = sortLength.watching(reader, order);
         var plain = statements.of(where, order);
         return database.retryingRead(
                 () ->
@@ -65,19 +71,21 @@ record RowSearch<R>(
     PageOf<R> page(Condition where, Page page, OrderField<?>... order) {
         var plain = statements.of(where, order);
         if (plain != null) {
+            var each = sortLength.watching(mapper, order);
             return database.retryingRead(
-                    () -> database.direct(connection -> page(connection, plain, page)));
+                    () -> database.direct(connection -> page(connection, plain, page, each)));
         }
         var rows = rows(where, page.size(), page.offset(), mapper, order);
         return new PageOf<>(rows, page, isLast(rows, page) ? total(rows, page) : count(where));
     }
 
-    private PageOf<R> page(Connection connection, PlainStatement plain, Page page)
+    private PageOf<R> page(
+            Connection connection, PlainStatement plain, Page page, RowMapper<R> each)
             throws SQLException {
         List<R> rows =
                 page.size() == 0
                         ? List.of()
-                        : rows(connection, plain, page.size(), page.offset(), mapper);
+                        : rows(connection, plain, page.size(), page.offset(), each);
         return new PageOf<>(
                 rows, page, isLast(rows, page) ? total(rows, page) : count(connection, plain));
     }
@@ -93,11 +101,12 @@ record RowSearch<R>(
 
     /** Holds a connection of its own until it is closed. */
     Source<R> stream(Condition where, OrderField<?>... order) {
+        var each = sortLength.watching(mapper, order);
         var connection = database.connect();
         try {
             // PostgreSQL sends everything at once outside of a transaction.
             connection.setAutoCommit(false);
-            return stream(connection, where, order);
+            return stream(connection, each, where, order);
         } catch (SQLException refused) {
             database.release(connection);
             throw Failures.inTransaction(refused);
@@ -107,7 +116,8 @@ record RowSearch<R>(
         }
     }
 
-    private Source<R> stream(Connection connection, Condition where, OrderField<?>... order)
+    private Source<R> stream(
+            Connection connection, RowMapper<R> each, Condition where, OrderField<?>... order)
             throws SQLException {
         var plain = statements.of(where, order);
         int fetchSize = database.dialect().fetchSize();
@@ -121,7 +131,7 @@ record RowSearch<R>(
                         connection,
                         new Row(resultSet, database.dialect()),
                         cursor::close,
-                        mapper);
+                        each);
             } catch (DataAccessException failure) {
                 var cause = failure.getCause(SQLException.class);
                 throw cause == null ? failure : Failures.inTransaction(cause);
@@ -131,13 +141,14 @@ record RowSearch<R>(
         statement.setFetchSize(fetchSize);
         plain.bind(statement, 1);
         var row = new Row(statement.executeQuery(), database.dialect());
-        return new RowSource<>(database, connection, row, statement::close, mapper);
+        return new RowSource<>(database, connection, row, statement::close, each);
     }
 
-    private List<R> rows(Connection connection, PlainStatement plain) throws SQLException {
+    private List<R> rows(Connection connection, PlainStatement plain, RowMapper<R> each)
+            throws SQLException {
         try (var statement = connection.prepareStatement(plain.sql().select())) {
             plain.bind(statement, 1);
-            return read(statement, mapper);
+            return read(statement, each);
         }
     }
 

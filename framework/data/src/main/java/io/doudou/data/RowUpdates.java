@@ -16,6 +16,7 @@ final class RowUpdates<R, K> {
     private final Dao<R, K> dao;
     private final TableSql sql;
     private final Database database;
+    private final LossyCalls<R> losses;
 
     /** Whether only the database knows some of the values that a row has after an update. */
     private final boolean isReadBack;
@@ -28,6 +29,7 @@ final class RowUpdates<R, K> {
         this.dao = table.dao();
         this.sql = table.sql();
         this.database = table.database();
+        this.losses = new LossyCalls<>(database, sql, dao);
         this.hasVersion = sql.columns().stream().anyMatch(each -> each.is(Trait.VERSION));
         this.isReadBack =
                 sql.columns().stream()
@@ -74,8 +76,24 @@ final class RowUpdates<R, K> {
     }
 
     Optional<R> updatePresent(R row) {
-        var update = sql.update(present(row));
-        return sql.updatesJson()
+        var present = present(row);
+        return database.transaction(
+                () -> update(row, present).map(stored -> checkSkipped(row, present, stored)));
+    }
+
+    /** Skipping a value loses nothing if the row has it already. */
+    private R checkSkipped(R row, List<Column<?>> present, R stored) {
+        for (var column : losses.skipped(row, present)) {
+            if (!table.holds(stored, row, List.of(column))) {
+                losses.reportSkipped(column);
+            }
+        }
+        return stored;
+    }
+
+    Optional<R> update(R row, List<Column<?>> changed) {
+        var update = sql.update(changed);
+        return changed.stream().anyMatch(JsonUpdate::concerns)
                 ? merging(row, sql.keyAndVersion(), updates -> updates.updateAndReload(row, update))
                 : updateAndReload(row, update);
     }
@@ -122,17 +140,22 @@ final class RowUpdates<R, K> {
         }
         return database.transaction(
                 () -> {
-                    // In MySQL the lock of a missing row is on a gap, in which upserts deadlock.
-                    if (!sql.updatesJson()
-                            || (database.dialect().isMySql() && !table.exists(matchColumns, row))) {
-                        return upsertBy(matchColumns, row, changed);
-                    }
-                    var locked = checksVersion(row) ? sql.keyAndVersion() : matchColumns;
-                    return merging(
-                            row,
-                            locked,
-                            updates -> updates.upsertLocked(matchColumns, row, changed));
+                    var stored = upsertMerging(matchColumns, row, changed);
+                    losses.checkUpsert(row, stored, matchColumns);
+                    return changed.size() == sql.columns().size()
+                            ? stored
+                            : checkSkipped(row, changed, stored);
                 });
+    }
+
+    private R upsertMerging(List<Column<?>> matchColumns, R row, List<Column<?>> changed) {
+        // In MySQL the lock of a missing row is on a gap, in which upserts deadlock.
+        if (!sql.updatesJson()
+                || (database.dialect().isMySql() && !table.exists(matchColumns, row))) {
+            return upsertBy(matchColumns, row, changed);
+        }
+        var locked = checksVersion(row) ? sql.keyAndVersion() : matchColumns;
+        return merging(row, locked, updates -> updates.upsertLocked(matchColumns, row, changed));
     }
 
     /** MySQL's upsert takes a wider lock than the one held, and would deadlock with a waiter. */
@@ -266,7 +289,7 @@ final class RowUpdates<R, K> {
         }
     }
 
-    private List<Column<?>> present(R row) {
+    List<Column<?>> present(R row) {
         var present = new PresentCells();
         try {
             dao.write(row, present);

@@ -1,5 +1,8 @@
 package io.doudou.data;
 
+import org.jooq.Field;
+import org.jooq.OrderField;
+import org.jooq.SortField;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
@@ -22,7 +25,57 @@ final class SortLength {
     /** The server's own default covers shorter texts. */
     private static final int CHARACTERS_DEFAULT = 256;
 
-    private SortLength() {}
+    private final Database database;
+    private final TableSql sql;
+    private final List<Field<?>> fields;
+
+    /** The server's limit in characters; 0 until a query needs it. */
+    private volatile long charactersMax;
+
+    SortLength(Database database, TableSql sql, Field<?>[] fields) {
+        this.database = database;
+        this.sql = sql;
+        this.fields = List.of(fields);
+    }
+
+    /** Returns a mapper that also warns of a text which is too long for this order. */
+    <T> RowMapper<T> watching(RowMapper<T> mapper, OrderField<?>[] order) {
+        if (!database.dialect().isMySql()) {
+            return mapper;
+        }
+        var watching = mapper;
+        for (var part : order) {
+            int index =
+                    fields.indexOf(part instanceof SortField<?> sorted ? sorted.$field() : part);
+            if (index >= 0
+                    && fields.get(index).getType() == String.class
+                    && sql.columns().get(index).isLongerThan(CHARACTERS_DEFAULT)) {
+                watching = watching(watching, index);
+            }
+        }
+        return watching;
+    }
+
+    private <T> RowMapper<T> watching(RowMapper<T> mapper, int index) {
+        if (charactersMax == 0) {
+            charactersMax =
+                    database.retryingRead(() -> database.direct(SortLength::bytes))
+                            / BYTES_PER_CHARACTER;
+        }
+        return row -> {
+            var text = row.at(index, ColumnTypes.STRING);
+            if (text != null && text.codePointCount(0, text.length()) > charactersMax) {
+                database.warnings()
+                        .warn(
+                                "the server may sort %s.%s by only its first %s characters, and a row has more: sort by another column, or raise max_sort_length"
+                                        .formatted(
+                                                sql.name(),
+                                                fields.get(index).getName(),
+                                                charactersMax));
+            }
+            return mapper.of(row);
+        };
+    }
 
     /** Throws if the rows after these sort values may not be those that the server sorts later. */
     static void requireSorted(Database database, List<@Nullable Object> position) {

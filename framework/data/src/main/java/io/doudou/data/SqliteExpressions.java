@@ -32,6 +32,11 @@ final class SqliteExpressions implements VisitListener {
             "rtrim(replace(replace(strftime('%Y-%m-%dT%H:%M:%f$', {0}), ':00.000$', ''),"
                     + " '.000$', ''), '$')";
 
+    /** The operator {@code %} drops fractions, and {@code mod(0.3, 0.1)} is nearly 0.1. */
+    private static final String DECIMAL_MOD =
+            "round({0} - nullif({1}, 0) * cast(cast(printf('%.15g', cast({0} as real) / {1}) as"
+                    + " real) as integer), 15 - length(cast(abs({0}) as integer)))";
+
     private static final Map<Class<?>, String> SPELLINGS =
             Map.of(
                     Instant.class, INSTANT,
@@ -57,6 +62,9 @@ final class SqliteExpressions implements VisitListener {
                     "(cast({0} as real) / {1})",
                     field.getDataType(), division.$arg1(), division.$arg2());
         }
+        if (field instanceof QOM.Mod<?> mod) {
+            return remainder(mod);
+        }
         var spelling = SPELLINGS.get(field.getType());
         if (spelling == null) {
             return null;
@@ -70,6 +78,19 @@ final class SqliteExpressions implements VisitListener {
         Consumer<Context<?>> spelled =
                 context -> context.data(this, field, _ -> context.visit(DSL.sql(spelling, field)));
         return CustomField.of(field.getName(), field.getDataType(), spelled);
+    }
+
+    private static @Nullable QueryPart remainder(QOM.Mod<?> mod) {
+        if (isDecimal(mod.$arg1()) || isDecimal(mod.$arg2())) {
+            return DSL.field(DECIMAL_MOD, mod.getDataType(), mod.$arg1(), mod.$arg2());
+        }
+        return isFloat(mod.$arg1()) || isFloat(mod.$arg2())
+                ? DSL.field("mod({0}, {1})", mod.getDataType(), mod.$arg1(), mod.$arg2())
+                : null;
+    }
+
+    private static boolean isFloat(Field<?> field) {
+        return field.getType() == Double.class || field.getType() == Float.class;
     }
 
     private static boolean isDecimal(Field<?> field) {

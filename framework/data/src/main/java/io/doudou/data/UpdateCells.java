@@ -3,31 +3,29 @@ package io.doudou.data;
 import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Gathers the values of a record for an update of many rows. */
 final class UpdateCells extends Cells {
 
     private final Dialect dialect;
-    private final boolean isPresentOnly;
+    private final List<Column<?>> changed;
     private final Map<Column<?>, @Nullable Object> values = new LinkedHashMap<>();
 
     /**
      * Values for the columns of a table.
      *
-     * @param isPresentOnly whether absent values are left out
+     * @param changed the columns to set, if they are updatable
      */
-    UpdateCells(Dialect dialect, boolean isPresentOnly) {
+    UpdateCells(Dialect dialect, List<Column<?>> changed) {
         this.dialect = dialect;
-        this.isPresentOnly = isPresentOnly;
+        this.changed = changed;
     }
 
     @Override
     public <T> void set(Column<T> column, @Nullable T value) {
-        if (column.is(Column.Trait.KEY)
-                || column.is(Column.Trait.VERSION)
-                || column.is(Column.Trait.NOT_UPDATED)
-                || (isPresentOnly && !column.isPresent(value))) {
+        if (!column.isUpdatable() || !changed.contains(column)) {
             return;
         }
         column.check(value);

@@ -1,10 +1,12 @@
 package io.doudou.data;
 
+import static io.doudou.data.EssayTable.ESSAY;
 import static io.doudou.data.MomentTable.MOMENT;
 import static io.doudou.data.ShelfTable.SHELF;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.jooq.impl.DSL.noCondition;
 
 import io.doudou.data.schema.Tables;
@@ -68,6 +70,42 @@ abstract class FaithfulWritesContract {
         books.delete(dune.id());
         books.insert(Book.of("Dune", "Another", "1"));
         assertThatExceptionOfType(ConstraintViolated.class).isThrownBy(() -> books.upsert(renamed));
+    }
+
+    @Test
+    void aStrictDaoRefusesCallsThatWouldLoseAValue() {
+        Tables.update(database, Label.class);
+        var labels = new StrictLabels(database);
+        var read = labels.upsert(new Label("a", "100", 0));
+        var later = labels.upsert(new Label("a", "150", 0));
+        var empty = new Label("a", "", 1);
+        database.transaction(
+                () -> {
+                    assertThatExceptionOfType(StaleRow.class).isThrownBy(() -> labels.upsert(read));
+                    assertThatIllegalArgumentException()
+                            .isThrownBy(() -> labels.updatePresent(empty));
+                    assertThatIllegalArgumentException()
+                            .isThrownBy(() -> labels.upsertPresent(empty));
+                    assertThatIllegalArgumentException()
+                            .isThrownBy(() -> labels.updatePresentWhere(noCondition(), empty));
+                    assertThatExceptionOfType(IllegalStateException.class)
+                            .isThrownBy(() -> labels.stream(noCondition()));
+                });
+        assertThat(labels.get("a")).contains(later);
+    }
+
+    @Test
+    void anUpdateOfNamedColumnsStoresEmptyValuesAndKeepsTheOthers() {
+        Tables.update(database, Essay.class);
+        var essays = EssayDao.of(database);
+        essays.insert(new Essay(1, "summary", "body"));
+        var values = new Essay(1, "", "new");
+        assertThat(essays.updateColumns(values, List.of(ESSAY.SUMMARY)))
+                .contains(new Essay(1, "", "body"));
+        essays.updateColumnsWhere(ESSAY.ID.eq(1), new Essay(0, "other", ""), List.of(ESSAY.BODY));
+        assertThat(essays.get(1)).contains(new Essay(1, "", ""));
+        assertThatIllegalArgumentException()
+                .isThrownBy(() -> essays.updateColumns(values, List.of(ESSAY.ID)));
     }
 
     @Test

@@ -139,6 +139,17 @@ class RefusedRecordsTest {
     }
 
     @Test
+    void onlyTheDaoOfANewProjectIsStrict() throws IOException {
+        diagnostics("@Table record Old(@Id long id) {}", "0.2.0", Diagnostic.Kind.ERROR);
+        assertThat(diagnostics("@Table record New(@Id long id) {}", "0.3.0", Diagnostic.Kind.ERROR))
+                .isEmpty();
+        assertThat(output.resolve("sample/OldDao.java")).content().doesNotContain("isStrict");
+        assertThat(output.resolve("sample/NewDao.java"))
+                .content()
+                .containsIgnoringWhitespaces("isStrict() { return true; }");
+    }
+
+    @Test
     void theOptionsThatAreAppliedCompile() throws IOException {
         var record =
                 """

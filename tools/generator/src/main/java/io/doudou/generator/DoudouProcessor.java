@@ -263,7 +263,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         warn(reader.tolerated(), type);
         reader.problems().forEach(problem -> report(problem, type));
         if (reader.problems().isEmpty() && !reader.isUnresolved()) {
-            writeSources(javaWriter(type).write(table), type);
+            writeSources(javaWriter(type).write(table, options.defaults()), type);
             writeDocument(type, TableDocument.SUFFIX, TableDocument.write(table));
             contract.add(SectionReader.read(table), type);
         }

@@ -51,7 +51,7 @@ final class DaoWriter {
         this.key = table.key();
     }
 
-    TypeSpec write() {
+    TypeSpec write(boolean isStrict) {
         var type =
                 TypeSpec.classBuilder(self)
                         .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
@@ -69,6 +69,15 @@ final class DaoWriter {
         column(Trait.GENERATED)
                 .ifPresent(column -> type.addMethod(hasKey(column)).addMethod(withKey(column)));
         column(Trait.VERSION).ifPresent(column -> type.addMethod(withNextVersion(column)));
+        if (isStrict) {
+            type.addMethod(
+                    MethodSpec.methodBuilder("isStrict")
+                            .addAnnotation(Override.class)
+                            .addModifiers(Modifier.PROTECTED)
+                            .returns(boolean.class)
+                            .addStatement("return true")
+                            .build());
+        }
         if (key.size() > 1) {
             type.addType(keyRecord());
         }

@@ -10,6 +10,8 @@ import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Table;
 import io.doudou.generator.model.Topics;
 import io.doudou.generator.shape.Shapes;
+import io.doudou.release.ReleaseNumber;
+import io.doudou.release.StricterRule;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -70,11 +72,15 @@ public final class JavaWriter {
     }
 
     /** Generates the DAO and the jOOQ table of a record, and codecs if it has JSON columns. */
-    public List<SourceText> write(Table table) {
+    public List<SourceText> write(Table table, ReleaseNumber defaults) {
         var contract = table.contract();
         var names = new CodecNames(contract);
         var files = new ArrayList<SourceText>();
-        files.add(file(contract, new DaoWriter(table, names).write()));
+        files.add(
+                file(
+                        contract,
+                        new DaoWriter(table, names)
+                                .write(StricterRule.LOSSY_DAO_CALLS.binds(defaults))));
         files.add(file(contract, new TableWriter(table).write()));
         if (!contract.methods().isEmpty()) {
             files.add(file(contract, new CodecsWriter(contract, names).write()));

@@ -1,0 +1,26 @@
+package io.doudou.data;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Logs each warning about a table once, however many DAOs a database has. Thread-safe. */
+final class TableWarnings {
+
+    private static final Logger LOG = System.getLogger(Dao.class.getName());
+
+    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+
+    /** The message is remembered, so it must not contain values of a row. */
+    void warn(String message) {
+        if (logged.add(message)) {
+            LOG.log(Level.WARNING, message);
+        }
+    }
+
+    /** Warns of a call that a {@linkplain Dao#isStrict strict} DAO refuses. */
+    void tolerate(String message) {
+        warn(message + " (an error from doudou.defaults 0.3.0 on)");
+    }
+}
