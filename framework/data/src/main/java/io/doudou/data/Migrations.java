@@ -54,6 +54,10 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
      * @throws StatementRefused if a migration fails
      */
     void apply() {
+        apply(true);
+    }
+
+    private void apply(boolean checksNames) {
         if (MemoryDatabase.isPrivate(address)) {
             throw unable(
                     "each connection to this URL gets an empty database: use a file, or"
@@ -61,7 +65,7 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
                     null);
         }
         try {
-            var flyway = flyway();
+            var flyway = flyway(checksNames);
             if (dialect.isEmbedded()) {
                 // Flyway's connections wait for SQLite's locks in native code.
                 new PlatformThreads("doudou-migrations").call(() -> migrateAlone(flyway));
@@ -69,28 +73,33 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
                 migrate(flyway);
             }
         } catch (InvocationTargetException failure) {
-            if (!MariaDbTls.isMissing(failure) || !MariaDbTls.isOptional(address)) {
+            var misnamed = SkippedMigrations.misnamed(failure.getCause());
+            if (checksNames && !misnamed.isEmpty()) {
+                SkippedMigrations.report(misnamed);
+                apply(false);
+            } else if (MariaDbTls.isMissing(failure) && MariaDbTls.isOptional(address)) {
+                new Migrations(MariaDbTls.without(address), dialect, libraries).apply(checksNames);
+            } else {
                 throw failed(failure.getCause());
             }
-            new Migrations(MariaDbTls.without(address), dialect, libraries).apply();
         } catch (ReflectiveOperationException missing) {
             throw unable("Flyway is not on the class path: " + advice(), missing);
         }
     }
 
-    private Object flyway() throws ReflectiveOperationException {
+    private Object flyway(boolean checksNames) throws ReflectiveOperationException {
         var flyway = Class.forName("org.flywaydb.core.Flyway", true, libraries);
         var configuration = Objects.requireNonNull(flyway.getMethod("configure").invoke(null));
         configuration
                 .getClass()
                 .getMethod("configuration", Map.class)
-                .invoke(configuration, settings());
+                .invoke(configuration, settings(checksNames));
         // All other Flyway settings come from Flyway's own environment variables.
         call(configuration, "envVars");
         return call(configuration, "load");
     }
 
-    private Map<String, String> settings() {
+    private Map<String, String> settings(boolean checksNames) {
         var settings = new HashMap<String, String>();
         settings.put("flyway.url", flywayAddress().url());
         if (!address.user().isEmpty()) {
@@ -98,6 +107,7 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
             settings.put("flyway.password", address.password());
         }
         settings.put("flyway.locations", "classpath:" + FOLDER);
+        settings.put("flyway.validateMigrationNaming", String.valueOf(checksNames));
         settings.put("flyway.connectRetries", CONNECT_RETRIES);
         settings.put("flyway.lockRetryCount", LOCK_RETRIES);
         if (dialect == Dialect.SQLITE) {
@@ -196,6 +206,7 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
                     lockOutsideTransaction(flyway);
                 }
                 call(flyway, "migrate");
+                warnOfBaselined(flyway);
                 return;
             } catch (InvocationTargetException failure) {
                 var reason = String.valueOf(failure.getCause());
@@ -211,9 +222,8 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
      * location.
      */
     private void requireMigrations(Object flyway) throws ReflectiveOperationException {
-        var all = api("MigrationInfoService").getMethod("all").invoke(call(flyway, "info"));
         var location = api("MigrationInfo").getMethod("getPhysicalLocation");
-        for (var migration : (Object[]) Objects.requireNonNull(all)) {
+        for (var migration : all(flyway)) {
             if (location.invoke(migration) instanceof String path && !path.isEmpty()) {
                 return;
             }
@@ -222,6 +232,23 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
                 "no migration was found in the folder %s of the class path: write one with \"doudou ddl migration NAME\", and check that the program's jar has the file and an entry for its folder"
                         .formatted(FOLDER),
                 null);
+    }
+
+    private void warnOfBaselined(Object flyway) throws ReflectiveOperationException {
+        var resources = (ClassLoader) setting(call(flyway, "getConfiguration"), "getClassLoader");
+        if (SkippedMigrations.hasBaseline(resources)) {
+            var info = api("MigrationInfo");
+            for (var migration : all(flyway)) {
+                SkippedMigrations.warnIfBaselined(
+                        String.valueOf(info.getMethod("getScript").invoke(migration)),
+                        String.valueOf(info.getMethod("getState").invoke(migration)));
+            }
+        }
+    }
+
+    private Object[] all(Object flyway) throws ReflectiveOperationException {
+        var all = api("MigrationInfoService").getMethod("all").invoke(call(flyway, "info"));
+        return (Object[]) Objects.requireNonNull(all);
     }
 
     private Class<?> api(String name) throws ClassNotFoundException {

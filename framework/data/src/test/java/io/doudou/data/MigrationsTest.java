@@ -11,7 +11,9 @@ import io.doudou.data.schema.Planner;
 import io.doudou.data.schema.RecordDescription;
 import io.doudou.data.schema.Tables;
 import io.doudou.option.Settings;
+import io.doudou.testkit.LogLines;
 
+import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -152,6 +154,40 @@ class MigrationsTest {
         buildIndexConcurrently(url, resources);
     }
 
+    @Test
+    @Tag("system")
+    void aGeneratedOnlineMigrationThatFlywayHasNotRecordedRunsAgain(@TempDir Path resources)
+            throws Exception {
+        var url = Databases.create(Dialect.POSTGRES);
+        var item =
+                RecordDescription.parse(
+                        """
+                        {"record": "Item", "name": "item", "indexes": [{"unique": false, "columns": ["id"]}],
+                         "columns": [{"name": "id", "kind": "LONG", "key": true}]}
+                        """
+                                .getBytes(UTF_8));
+        try (var database = Database.of(settings(url))) {
+            database.jooq().execute("create table item (id bigint primary key)");
+            var terms = new Planner.Terms(false, Map.of());
+            var proposal =
+                    database.jdbc(
+                            each ->
+                                    new Planner(Catalog.of(each), terms)
+                                            .proposeMigration(List.of(item)));
+            var folder = Files.createDirectories(resources.resolve("db/migration"));
+            Files.writeString(
+                    folder.resolve("V3__index.sql"),
+                    String.join(";\n", proposal.steps().getFirst().change().sql()));
+            Files.writeString(folder.resolve("V3__index.sql.conf"), "executeInTransaction=false");
+            var forget = "delete from flyway_schema_history where version = '3' and success";
+
+            for (int start = 0; start < 2; start++) {
+                startWith(resources, "baseline.sql", url);
+                assertThat(database.jooq().execute(forget)).isOne();
+            }
+        }
+    }
+
     /** Starts three programs that have a further migration. */
     static void buildIndexConcurrently(String url, Path resources) throws Exception {
         var folder = Files.createDirectories(resources.resolve("db/migration"));
@@ -217,6 +253,51 @@ class MigrationsTest {
             var terms = new Planner.Terms(false, Map.of());
             var plan = database.jdbc(each -> new Planner(Catalog.of(each), terms).plan(records));
             return String.join(";\n", plan.sql());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"V3_extra.sql", "v3__extra.sql", "R_views.sql"})
+    void aMisnamedMigrationEndsTheStart(String name, @TempDir Path resources) {
+        assertThatExceptionOfType(StatementRefused.class)
+                .isThrownBy(() -> startWith(resources, "migration/" + name, "jdbc:h2:mem:"))
+                .withMessageContainingAll(name, "two underscores");
+    }
+
+    @Test
+    void anotherSqlFileGetsAWarning(@TempDir Path resources) throws IOException {
+        try (var log = new LogLines(Migrations.class)) {
+            assertThat(startWith(resources, "migration/samples.sql", "jdbc:h2:mem:")).isOne();
+            assertThat(log.with("never run samples.sql")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aMigrationThatTheBaselineHidesGetsAWarning(@TempDir Path resources) throws IOException {
+        var url = Databases.create(Dialect.SQLITE);
+        try (var database = Database.at(url);
+                var log = new LogLines(Migrations.class);
+                var first = getClass().getResourceAsStream("/db/migration/V1__add_shelf.sql")) {
+            database.jooq().execute(new String(first.readAllBytes(), UTF_8));
+            Flyway.configure().dataSource(url, "", "").load().baseline();
+
+            startWith(resources, "baseline.sql", url);
+
+            assertThat(log.with("has never run")).singleElement().asString().contains("V1__add");
+        }
+    }
+
+    /** Starts a program that has a further file in its folder {@code db}. */
+    private static long startWith(Path resources, String file, String url) throws IOException {
+        Files.createDirectories(resources.resolve("db/migration"));
+        Files.writeString(resources.resolve("db").resolve(file), "select 1;");
+        var thread = Thread.currentThread();
+        var usual = thread.getContextClassLoader();
+        try (var loader = new URLClassLoader(new URL[] {resources.toUri().toURL()}, usual)) {
+            thread.setContextClassLoader(loader);
+            return rows(settings(url));
+        } finally {
+            thread.setContextClassLoader(usual);
         }
     }
 

@@ -86,7 +86,7 @@ final class AlterTable implements Alterations {
     private void forbidNull(ColumnChange change) {
         var column = planning.dialect().quoted(change.to().name());
         var check = new CheckDefinition(NOT_NULL, column + " is not null");
-        var sql = new ArrayList<>(validated(ddl.addCheck(table, check), NOT_NULL));
+        var sql = new ArrayList<>(validated(ddl.check(check), NOT_NULL));
         sql.add("alter table " + ddl.name(table) + " alter column " + column + " set not null");
         sql.add(ddl.dropConstraint(table, NOT_NULL));
         addOnline(change.words(), sql, NOT_NULL);
@@ -115,11 +115,17 @@ final class AlterTable implements Alterations {
                         && replaced.filter(old -> old.isValid() && old.definition().unique())
                                 .isEmpty();
         var sql = new ArrayList<String>();
-        replaced.ifPresent(old -> sql.add(ddl.dropIndex(table, old)));
-        sql.add(
-                isReferenced
-                        ? ddl.createReferencedIndex(table, index)
-                        : ddl.createIndex(table, index, concurrently));
+        if (concurrently && mustBeRepeatable()) {
+            var repeatable = new RepeatableDdl(table);
+            replaced.ifPresent(old -> sql.add(repeatable.dropIndex(old)));
+            sql.addAll(repeatable.createIndex(index));
+        } else {
+            replaced.ifPresent(old -> sql.add(ddl.dropIndex(table, old)));
+            sql.add(
+                    isReferenced
+                            ? ddl.createReferencedIndex(table, index)
+                            : ddl.createIndex(table, index, concurrently));
+        }
         var step = Step.of(Words.createIndex(table, index), sql);
         if (concurrently) {
             hasOnlineIndex = true;
@@ -132,21 +138,23 @@ final class AlterTable implements Alterations {
 
     @Override
     public void dropIndex(IndexDetails index, boolean columnsStay) {
-        var step = Step.of(Words.drop("index", index.name(), table), ddl.dropIndex(table, index));
+        var words = Words.drop("index", index.name(), table);
         if (hasOnlineIndex && columnsStay) {
             // It serves queries until the new index is ready.
-            draft.add(Phase.ONLINE, step.asOnline());
+            draft.add(
+                    Phase.ONLINE,
+                    Step.of(words, new RepeatableDdl(table).dropIndex(index)).asOnline());
         } else {
-            draft.add(Phase.DROP, step);
+            draft.add(Phase.DROP, Step.of(words, ddl.dropIndex(table, index)));
         }
     }
 
     @Override
     public void addForeignKey(ForeignKeyDetails key, Optional<ForeignKeyDetails> replaced) {
-        var words = Words.refer(table, key);
+        var words = Words.refer(table, key, replaced);
         var add = ddl.addForeignKey(table, key);
         if (isOnline && replaced.isEmpty()) {
-            addOnline(words, validated(add, key.name()), key.name());
+            addOnline(words, validated(ddl.foreignKey(key), key.name()), key.name());
             return;
         }
         var sql =
@@ -168,7 +176,7 @@ final class AlterTable implements Alterations {
         var words = Words.check(table, check);
         var add = ddl.addCheck(table, check);
         if (isOnline && replaced.isEmpty()) {
-            addOnline(words, validated(add, check.name()), check.name());
+            addOnline(words, validated(ddl.check(check), check.name()), check.name());
             return;
         }
         var sql =
@@ -189,7 +197,20 @@ final class AlterTable implements Alterations {
         // Each difference has its own step.
     }
 
-    private List<String> validated(String add, String constraint) {
+    /** {@code doudou ddl} plans anew after an interruption; a migration is run again as it is. */
+    private boolean mustBeRepeatable() {
+        return planning.purpose() == Purpose.MIGRATION;
+    }
+
+    private List<String> validated(String definition, String constraint) {
+        // Another constraint of that name must not be taken for an earlier attempt.
+        boolean isTaken =
+                found.foreignKeys().stream().anyMatch(key -> key.name().equals(constraint))
+                        && !planning.allowDrop();
+        var add =
+                mustBeRepeatable() && !isTaken
+                        ? new RepeatableDdl(table).addConstraint(constraint, definition)
+                        : "alter table " + ddl.name(table) + " add " + definition;
         return List.of(add + " not valid", ddl.validate(table, constraint));
     }
 

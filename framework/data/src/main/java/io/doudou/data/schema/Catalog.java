@@ -73,6 +73,16 @@ public abstract sealed class Catalog
                 .toList();
     }
 
+    /** The columns that an index uses anywhere; none if the database refuses to drop them. */
+    List<String> columnsOfIndex(String table, String index) throws SQLException {
+        return List.of();
+    }
+
+    /** The objects beyond {@link #inspect} that a changed table can take along, as "trigger x". */
+    List<String> otherObjects() throws SQLException {
+        return List.of();
+    }
+
     /** The columns of the primary key, from a query that lists the columns of {@link IndexRow}. */
     final List<String> key(String sql, String table) throws SQLException {
         return query(sql, IndexRow::of, table).stream()

@@ -64,7 +64,9 @@ final class ColumnComparison {
 
     private void change(ColumnDetails actual, ColumnDetails wanted, ColumnDetails normalized)
             throws SQLException {
-        var target = withoutPostponed(actual, target(actual, wanted, normalized));
+        var target =
+                withoutPostponed(
+                        actual, withUndeclared(actual, target(actual, wanted, normalized)));
         noteKept(target, wanted, normalized);
         if (target.equals(actual)) {
             return;
@@ -83,6 +85,31 @@ final class ColumnComparison {
         } else {
             sides.alterations().changeColumn(change);
         }
+    }
+
+    /** A default or {@code on update} that the record lacks is dropped only with permission. */
+    private ColumnDetails withUndeclared(ColumnDetails actual, ColumnDetails target) {
+        var old = actual.definition();
+        var declared = target.definition();
+        if (declared.generated() || target.isComputed()) {
+            return target;
+        }
+        var kept =
+                target.with(
+                        new ColumnDefinition(
+                                declared.name(),
+                                declared.type(),
+                                declared.nullable(),
+                                false,
+                                declared.fallback().isEmpty()
+                                        ? old.fallback()
+                                        : declared.fallback(),
+                                declared.onUpdate().isEmpty()
+                                        ? old.onUpdate()
+                                        : declared.onUpdate(),
+                                declared.comment()));
+        var drop = new ColumnChange(sides.table(), kept, target, false);
+        return kept.equals(target) || sides.allows(drop.words()) ? target : kept;
     }
 
     /** At startup a column goes on allowing null, and keeps the default that it has. */
@@ -155,7 +182,9 @@ final class ColumnComparison {
                         declared.generated() || !sequence.isEmpty(),
                         isComputed ? "" : declared.fallback(),
                         ColumnSql.isMySql(dialect) ? declared.onUpdate() : old.onUpdate(),
-                        dialect == Dialect.SQLITE ? "" : wanted.definition().comment());
+                        dialect == Dialect.SQLITE
+                                ? ""
+                                : sides.comment(old.comment(), wanted.definition().comment()));
         // MariaDB's type json is a text with a check.
         boolean isRetyped =
                 !old.type().equals(declared.type()) || !collation.equals(actual.collation());

@@ -20,6 +20,11 @@ record Comparison(
         return wanted.name();
     }
 
+    /** The comment of a table or column: one that the record lacks goes only with permission. */
+    String comment(String stored, String declared) {
+        return declared.isEmpty() && !planning.allowDrop() ? stored : declared;
+    }
+
     /** Whether a change that could lose data may be planned; if not, it is noted as left. */
     boolean allows(String change) {
         if (!planning.allowDrop()) {

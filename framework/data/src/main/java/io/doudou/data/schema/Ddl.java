@@ -242,7 +242,7 @@ final class Ddl {
     }
 
     /** The name of an index in the schema of its table. */
-    private String beside(String table, String index) {
+    String beside(String table, String index) {
         int dot = table.lastIndexOf('.');
         return (dot < 0 ? "" : name(table.substring(0, dot)) + ".") + dialect.quoted(index);
     }

@@ -80,6 +80,15 @@ record ForeignKeyDetails(
                 deferral.isEmpty() ? stored.deferral : deferral);
     }
 
+    ForeignKeyDetails withOnDeleteOf(ForeignKeyDetails stored) {
+        return new ForeignKeyDetails(definition, match, stored.onDelete, onUpdate, deferral);
+    }
+
+    /** The options that differ from those of a key without any. */
+    String effects() {
+        return effect(options()).strip().replaceAll(" +", " ");
+    }
+
     private static boolean satisfies(String stored, String declared) {
         return declared.isEmpty() || effect(stored).equals(effect(declared));
     }

@@ -58,6 +58,12 @@ final class MySqlCatalog extends Catalog {
         return Optional.of(details(table, text, hasRows(table)));
     }
 
+    @Override
+    List<String> columnsOfIndex(String table, String index) throws SQLException {
+        var sql = "show index from " + quoted(table) + " where key_name = ? and column_name <> ''";
+        return query(sql, row -> row.getString("column_name"), index);
+    }
+
     /** Trailing spaces count too, except before MySQL 8.0.17, which has no such collation. */
     @Override
     String exactCollation() throws SQLException {

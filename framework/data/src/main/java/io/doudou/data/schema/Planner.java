@@ -6,8 +6,10 @@ import io.doudou.data.schema.Draft.Phase;
 import io.doudou.data.schema.Planning.Purpose;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Plans the changes that update a database's tables to match their records. Changes that could lose
@@ -70,10 +72,38 @@ public final class Planner {
         return propose(records, Purpose.MIGRATION);
     }
 
+    /**
+     * As {@link #proposeMigration}, for a scratch database: has the steps run, and adds a warning
+     * for each part that is gone or changed although no step says so, and for each step that is
+     * still due.
+     *
+     * @param runner runs a step in the catalog's database
+     */
+    public Proposal tryMigration(List<RecordDescription> records, Consumer<Step> runner)
+            throws SQLException {
+        var proposal = proposeMigration(records);
+        var steps = proposal.steps();
+        if (steps.isEmpty()) {
+            return proposal;
+        }
+        int renames =
+                Renames.of(planning(records, Purpose.MIGRATION), terms.renames()).steps().size();
+        steps.subList(0, renames).forEach(runner);
+        var before = SchemaSnapshot.of(catalog, records);
+        steps.subList(renames, steps.size()).forEach(runner);
+
+        var warnings = new ArrayList<>(proposal.warnings());
+        warnings.addAll(before.sideEffects(SchemaSnapshot.of(catalog, records), proposal));
+        var again = new Planner(catalog, new Terms(terms.allowDrop(), Map.of()));
+        for (var step : again.proposeMigration(records).steps()) {
+            warnings.add("after this migration, another one has to " + step.change().words());
+        }
+        return new Proposal(
+                steps, proposal.left(), proposal.obstacles(), warnings, proposal.kept());
+    }
+
     Proposal propose(List<RecordDescription> records, Purpose purpose) throws SQLException {
-        var tables =
-                records.stream().map(each -> new DesiredTable(catalog.dialect(), each)).toList();
-        var planning = new Planning(catalog, purpose, terms.allowDrop(), tables);
+        var planning = planning(records, purpose);
         var renames = Renames.of(planning, terms.renames());
         var draft = new Draft();
         if (!renames.problems().isEmpty()) {
@@ -88,6 +118,12 @@ public final class Planner {
             planTables(renames, planning, draft);
         }
         return draft.proposal();
+    }
+
+    private Planning planning(List<RecordDescription> records, Purpose purpose) {
+        var tables =
+                records.stream().map(each -> new DesiredTable(catalog.dialect(), each)).toList();
+        return new Planning(catalog, purpose, terms.allowDrop(), tables);
     }
 
     /** A rebuild copies SQL text, so SQLite must have put the new names into that text. */
@@ -164,7 +200,7 @@ public final class Planner {
         var normalized = new TemporaryTables(catalog).of(wanted);
         var comparison =
                 new Comparison(planning, table, actual, wanted, normalized, alterations, draft);
-        new TableComparison(comparison, renames.hasColumnsOf(name)).plan();
+        new TableComparison(comparison, stored.get(), renames.hasColumnsOf(name)).plan();
         alterations.finish();
         if (planning.purpose() == Purpose.REVIEW) {
             new RemovedConstants(catalog).in(stored.get(), table.record()).forEach(draft::warn);

@@ -72,6 +72,26 @@ final class PostgresCatalog extends Catalog {
             where contype = 'c' and conrelid = to_regclass(?) order by conname
             """;
 
+    private static final String COLUMNS_OF_INDEX =
+            """
+            select a.attname from pg_index x
+            join pg_class c on c.oid = x.indexrelid
+            join pg_attribute a on a.attrelid = x.indrelid
+            where x.indrelid = to_regclass(?) and c.relname = ? and (a.attnum = any (x.indkey)
+              or exists (select from pg_depend d where d.classid = 'pg_class'::regclass
+                and d.objid = c.oid and d.refobjid = a.attrelid and d.refobjsubid = a.attnum))
+            order by a.attnum
+            """;
+
+    /** All that is dropped automatically with a column, but for what a table's details have. */
+    private static final String OTHER_OBJECTS =
+            """
+            select distinct pg_describe_object(classid, objid, 0) from pg_depend
+            where refclassid = 'pg_class'::regclass and refobjsubid > 0 and deptype = 'a'
+              and classid not in ('pg_attrdef'::regclass, 'pg_constraint'::regclass)
+              and objid not in (select indexrelid from pg_index)
+            """;
+
     PostgresCatalog(Connection connection) {
         super(connection, Dialect.POSTGRES);
     }
@@ -105,6 +125,16 @@ final class PostgresCatalog extends Catalog {
                         foreignKeys(REFERENCES, name),
                         checks(CHECKS, name),
                         hasRows(table)));
+    }
+
+    @Override
+    List<String> columnsOfIndex(String table, String index) throws SQLException {
+        return query(COLUMNS_OF_INDEX, row -> row.getString(1), quoted(table), index);
+    }
+
+    @Override
+    List<String> otherObjects() throws SQLException {
+        return query(OTHER_OBJECTS, row -> row.getString(1));
     }
 
     boolean isPartitioned(String table) throws SQLException {

@@ -67,6 +67,13 @@ final class SqliteCatalog extends Catalog {
     }
 
     @Override
+    List<String> otherObjects() throws SQLException {
+        return query(
+                "select type || ' ' || name from sqlite_master where type in ('trigger', 'view')",
+                row -> row.getString(1));
+    }
+
+    @Override
     Optional<TableDetails> inspect(String table) throws SQLException {
         var found =
                 query(

@@ -160,7 +160,7 @@ final class SqliteRebuild implements Alterations {
 
     @Override
     public void addForeignKey(ForeignKeyDetails key, Optional<ForeignKeyDetails> replaced) {
-        reasons.add(Words.refer(table, key));
+        reasons.add(Words.refer(table, key, replaced));
         replaced.ifPresent(old -> text.removeForeignKey(old.definition().columns()));
         text.addConstraint(ddl.foreignKey(key));
         if (found.hasRows()) {

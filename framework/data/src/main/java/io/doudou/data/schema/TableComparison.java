@@ -14,13 +14,18 @@ import java.util.Optional;
 final class TableComparison {
 
     private final Comparison sides;
+    private final TableDetails stored;
     private final TableDetails found;
     private final TableDetails wanted;
     private final Alterations alterations;
     private final Draft draft;
     private final ColumnComparison columns;
 
-    TableComparison(Comparison sides, boolean hasRenamedColumns) {
+    /**
+     * @param stored the table before the renames
+     */
+    TableComparison(Comparison sides, TableDetails stored, boolean hasRenamedColumns) {
+        this.stored = stored;
         this.sides = sides;
         this.found = sides.found();
         this.wanted = sides.wanted();
@@ -33,7 +38,7 @@ final class TableComparison {
         compareKey();
         columns.addAndChange();
         if (sides.planning().dialect() != Dialect.SQLITE
-                && !found.comment().equals(wanted.comment())) {
+                && !found.comment().equals(sides.comment(found.comment(), wanted.comment()))) {
             alterations.changeComment(wanted.comment());
         }
         wanted.indexes().forEach(index -> compareIndex(index.definition()));
@@ -41,7 +46,13 @@ final class TableComparison {
         compareChecks();
         found.foreignKeys().forEach(this::dropUndeclared);
         found.checks().forEach(this::dropUndeclared);
-        found.indexes().forEach(this::dropUndeclared);
+        for (var index : found.indexes()) {
+            if (index.isSpecial()) {
+                reportSpecial(index);
+            } else {
+                dropUndeclared(index);
+            }
+        }
         columns.dropUndeclared();
     }
 
@@ -88,6 +99,33 @@ final class TableComparison {
         }
     }
 
+    /** An index that no record can declare stays, unless the database drops it with a column. */
+    private void reportSpecial(IndexDetails index) throws SQLException {
+        var part = Words.part("index", index.name(), wanted.name());
+        var dropped = droppedColumnsOf(index);
+        if (dropped.isEmpty()) {
+            draft.keep(part + ", of a kind that a record cannot declare");
+            return;
+        }
+        draft.warn(
+                "dropping %s also drops or changes %s%s: replace it by hand if it is still needed"
+                        .formatted(
+                                String.join(", ", dropped),
+                                part,
+                                index.definition().unique() ? ", which keeps values unique" : ""));
+    }
+
+    private List<String> droppedColumnsOf(IndexDetails index) throws SQLException {
+        if (!sides.planning().allowDrop()) {
+            return List.of();
+        }
+        return sides.planning().catalog().columnsOfIndex(stored.name(), index.name()).stream()
+                .flatMap(name -> found.column(name).stream())
+                .filter(column -> !column.isComputed() && wanted.column(column.name()).isEmpty())
+                .map(column -> wanted.name() + "." + column.name())
+                .toList();
+    }
+
     private void dropUndeclared(IndexDetails old) {
         var index = old.definition();
         boolean isDeclared =
@@ -101,11 +139,7 @@ final class TableComparison {
         boolean isOfForeignKey =
                 found.foreignKeys().stream()
                         .anyMatch(key -> key.definition().hasColumns(index.columns()));
-        if (old.isSpecial()) {
-            draft.keep(
-                    "the index %s of %s, of a kind that a record cannot declare"
-                            .formatted(old.name(), wanted.name()));
-        } else if (!isDeclared
+        if (!isDeclared
                 && !isOfForeignKey
                 && sides.allows(Words.drop("index", old.name(), wanted.name()))) {
             boolean columnsStay =
@@ -127,10 +161,7 @@ final class TableComparison {
         }
         var words = Words.refer(wanted.name(), key);
         if (!toTarget.isEmpty()) {
-            var old = toTarget.getFirst();
-            if (!sides.postpones((words + " " + key.options()).strip())) {
-                alterations.addForeignKey(key.keeping(old), Optional.of(old));
-            }
+            changeOptions(toTarget.getFirst(), key);
         } else if (!onColumn.isEmpty()) {
             // The stored values would then stand for other rows.
             var old = onColumn.getFirst();
@@ -146,6 +177,20 @@ final class TableComparison {
             draft.leave(words);
         } else if (!(areInUse(declared.columns()) && sides.postpones(words))) {
             alterations.addForeignKey(key, Optional.empty());
+        }
+    }
+
+    /** An {@code on delete} that the record lacks is dropped only with permission. */
+    private void changeOptions(ForeignKeyDetails old, ForeignKeyDetails declared) {
+        var key = declared.keeping(old);
+        if (key.onDelete().isEmpty()
+                && !old.definition().onDelete().isEmpty()
+                && !sides.allows(Words.refer(wanted.name(), key, Optional.of(old)))) {
+            key = key.withOnDeleteOf(old);
+        }
+        if (!old.hasOptionsOf(key)
+                && !sides.postpones(Words.refer(wanted.name(), key, Optional.of(old)))) {
+            alterations.addForeignKey(key, Optional.of(old));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.doudou.data.schema;
 
+import java.util.Optional;
+
 /** The descriptions of changes that several parts of the planner make. */
 final class Words {
 
@@ -19,12 +21,28 @@ final class Words {
         return "let %s.%s refer to %s".formatted(table, columns, key.definition().table());
     }
 
+    /** As {@link #refer(String, ForeignKeyDetails)}, with the options if they change. */
+    static String refer(String table, ForeignKeyDetails key, Optional<ForeignKeyDetails> replaced) {
+        var now = key.effects();
+        var before = replaced.map(ForeignKeyDetails::effects).orElse(now);
+        if (now.equals(before)) {
+            return refer(table, key);
+        }
+        return refer(table, key)
+                + (now.isEmpty() ? "" : " " + now)
+                + (before.isEmpty() ? "" : ", no longer " + before);
+    }
+
     static String check(String table, CheckDefinition check) {
         return "check that in " + table + " " + check.condition();
     }
 
     /** For example {@code drop the index by_name of book}. */
     static String drop(String kind, String name, String table) {
-        return "drop the %s %s of %s".formatted(kind, name, table);
+        return "drop " + part(kind, name, table);
+    }
+
+    static String part(String kind, String name, String table) {
+        return "the %s %s of %s".formatted(kind, name, table);
     }
 }

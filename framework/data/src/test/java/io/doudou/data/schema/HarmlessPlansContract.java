@@ -181,6 +181,68 @@ abstract class HarmlessPlansContract {
     }
 
     @Test
+    void aDefaultAndACascadeThatTheRecordLacksGoOnlyWithPermission() throws SQLException {
+        var pet =
+                recordWith(
+                        "pet",
+                        reference("owner", "owner", "id", ""),
+                        ID,
+                        "`owner`, `kind`: `LONG`",
+                        "`legs`, `kind`: `LONG`");
+        try (var schema =
+                new TestSchema(
+                        dialect,
+                        "create table owner (id bigint primary key)",
+                        "create table pet (id bigint primary key, owner bigint not null, legs"
+                            + " integer default 4 not null, constraint owned foreign key (owner)"
+                            + " references owner (id) on delete cascade)")) {
+            var plan = schema.plan(false, pet);
+            schema.execute(plan);
+            schema.update(pet);
+
+            schema.execute(
+                    "insert into owner values (1)", "insert into pet (id, owner) values (1, 1)");
+            assertThat(schema.texts("select legs from pet")).containsExactly("4");
+            schema.execute("delete from owner");
+            assertThat(schema.texts("select legs from pet")).isEmpty();
+            assertThat(plan.left())
+                    .containsExactly(
+                            "change the column legs of pet: no default",
+                            "let pet.owner refer to owner, no longer on delete cascade");
+            assertThat(schema.tryMigration(pet).warnings()).isEmpty();
+            schema.assertMatches(pet);
+        }
+    }
+
+    @Test
+    void aCommentThatTheRecordLacksStays() throws SQLException {
+        try (var schema = new TestSchema(dialect)) {
+            schema.apply(false, recordWith("pet", "`comment`: `a`", ID + ", `comment`: `b`"));
+
+            assertThat(schema.plan(false, record("pet", ID)).changes()).isEmpty();
+        }
+    }
+
+    @Test
+    void theDropsThatAMigrationNamesAreNoSideEffects() throws SQLException {
+        try (var schema =
+                new TestSchema(
+                        dialect,
+                        "create table pet (id bigint primary key, a integer unique, b integer not"
+                            + " null unique, mother bigint, constraint born foreign key (mother)"
+                            + " references pet (id), constraint positive check (a > 0))")) {
+            var pet =
+                    recordWith(
+                            "pet",
+                            "`indexes`: [{`unique`: true, `columns`: [`b`]}]",
+                            ID,
+                            "`b`, `kind`: `LONG`");
+
+            assertThat(schema.tryMigration(pet).warnings()).isEmpty();
+        }
+    }
+
+    @Test
     void theOptionsOfARecordAreApplied() throws SQLException {
         var owner = record("owner", ID);
         var part =

@@ -4,6 +4,7 @@ import static io.doudou.data.schema.TestSchema.ID;
 import static io.doudou.data.schema.TestSchema.record;
 import static io.doudou.data.schema.TestSchema.recordWith;
 import static io.doudou.data.schema.TestSchema.reference;
+import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -15,9 +16,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
 
 /** What a person is told about a plan, and the steps that spare a table in use. */
 class ProposalTest {
@@ -149,6 +154,150 @@ class ProposalTest {
             schema.assertMatches(acc);
             assertThat(schema.texts("select 1 from pg_index where not indisvalid")).isEmpty();
         }
+    }
+
+    @Tag("system")
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB", "POSTGRES"})
+    void anIndexThatGoesWithAColumnIsNamed(Dialect dialect) throws SQLException {
+        var member = record("member", ID, "`email`, `kind`: `STRING`, `length`: 50");
+        try (var schema =
+                new TestSchema(
+                        dialect,
+                        "create table member (id bigint primary key, email varchar(50) not null,"
+                                + " gone varchar(9))",
+                        "create unique index one on member "
+                                + (dialect == Dialect.POSTGRES
+                                        ? "(lower(email)) where gone is null"
+                                        : "(gone(3))"))) {
+            assertThat(propose(schema, member).kept()).hasSize(1);
+
+            var proposal = schema.planner(true, Map.of()).propose(List.of(member));
+
+            assertThat(proposal.kept()).isEmpty();
+            assertThat(proposal.warnings())
+                    .singleElement()
+                    .asString()
+                    .contains("member.gone", "the index one of member", "unique");
+            assertThat(schema.tryMigration(member).warnings()).isEqualTo(proposal.warnings());
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void aMigrationNamesAllElseThatItDropsOrChanges() throws SQLException {
+        try (var schema =
+                new TestSchema(
+                        Dialect.POSTGRES,
+                        "create table acc (id integer primary key, n integer)",
+                        "create table heir () inherits (acc)",
+                        "create statistics pairs on id, n from acc")) {
+            assertThat(schema.tryMigration(record("acc", ID)).warnings())
+                    .containsExactly(
+                            "this migration also changes the column id of heir",
+                            "this migration also drops the column n of heir",
+                            "this migration also drops the statistics object pairs");
+        }
+    }
+
+    private static final RecordDescription STRICT =
+            recordWith(
+                    "acc",
+                    reference("n", "acc", "id", "")
+                            + ", `indexes`: [{`name`: `One`, `unique`: true, `columns`: [`n"
+                            + " desc`]}], `checks`: [{`condition`: `n > 0`}]",
+                    ID,
+                    "`n`, `kind`: `LONG`");
+
+    private static final String LAX =
+            "create table acc (id bigint primary key, n bigint, unique (id, n)); create index on"
+                    + " acc (n, id)";
+
+    @Test
+    @Tag("system")
+    void anOnlineMigrationCanBeRepeatedAfterEachOfItsStatements() throws SQLException {
+        try (var schema = new TestSchema(Dialect.POSTGRES, LAX)) {
+            var sql = migration(schema);
+            for (int done = 1; done <= sql.length; done++) {
+                schema.execute("drop table acc", LAX);
+                schema.execute(Arrays.copyOf(sql, done));
+
+                schema.execute(sql);
+
+                schema.assertMatches(STRICT);
+            }
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void anOnlineMigrationReplacesItsInvalidIndexButNoOther() throws SQLException {
+        try (var schema = new TestSchema(Dialect.POSTGRES, LAX)) {
+            var sql = migration(schema);
+            schema.execute("create index \"One\" on acc (n)");
+            assertThatThrownBy(() -> schema.execute(sql)).hasMessageContaining("another index");
+            schema.execute("drop index \"One\"", "insert into acc values (1, 1), (2, 1)");
+            assertThatThrownBy(() -> schema.execute(sql)).hasMessageContaining("duplicated");
+
+            schema.execute("update acc set n = id");
+            schema.execute(sql);
+
+            schema.assertMatches(STRICT);
+        }
+    }
+
+    @Test
+    @Tag("system")
+    void anOnlineMigrationKeepsTheIndexThatTheServerStillBuilds() throws Exception {
+        var acc =
+                recordWith(
+                        "acc",
+                        "`indexes`: [{`unique`: false, `columns`: [`n`]}]",
+                        ID,
+                        "`n`, `kind`: `INT`");
+        try (var schema = new TestSchema(Dialect.POSTGRES, ACCOUNTS);
+                var writer = DriverManager.getConnection(schema.url)) {
+            var step =
+                    schema.planner(false, Map.of())
+                            .proposeMigration(List.of(acc))
+                            .steps()
+                            .getFirst();
+            writer.setAutoCommit(false);
+            Catalog.of(writer).execute("insert into acc values (1, 1)");
+            var first = startUntil("virtualxid", step, schema);
+            var index = schema.texts("select 'acc_n_idx'::regclass::oid");
+            var second = startUntil("PgSleep", step, schema);
+
+            writer.commit();
+
+            first.get(1, TimeUnit.MINUTES);
+            second.get(1, TimeUnit.MINUTES);
+            assertThat(schema.texts("select 'acc_n_idx'::regclass::oid")).isEqualTo(index);
+            schema.assertMatches(acc);
+        }
+    }
+
+    /** Runs the step on a connection of its own, and returns when that waits for the event. */
+    private static FutureTask<Step> startUntil(String event, Step step, TestSchema schema)
+            throws SQLException {
+        var task =
+                new FutureTask<>(
+                        () -> {
+                            try (var connection = DriverManager.getConnection(schema.url)) {
+                                step.apply(connection, _ -> {});
+                                return step;
+                            }
+                        });
+        Thread.startVirtualThread(task);
+        var waits = "select wait_event from pg_stat_activity where datname = current_database()";
+        eventually(() -> schema.texts(waits).contains(event));
+        return task;
+    }
+
+    private static String[] migration(TestSchema schema) throws SQLException {
+        var steps = schema.planner(true, Map.of()).proposeMigration(List.of(STRICT)).steps();
+        assertThat(steps).hasSize(6).allMatch(Step::online);
+        return steps.stream().flatMap(step -> step.change().sql().stream()).toArray(String[]::new);
     }
 
     private static Proposal propose(TestSchema schema, RecordDescription record)

@@ -1,6 +1,7 @@
 package io.doudou.data.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
@@ -74,6 +75,14 @@ final class TestSchema implements AutoCloseable {
         for (var step : planner(false, Map.of()).propose(List.of(records)).steps()) {
             step.apply(connection, _ -> {});
         }
+    }
+
+    /** Plans and runs the steps of {@code doudou ddl migration --allow-drop}. */
+    Proposal tryMigration(RecordDescription... records) throws SQLException {
+        return planner(true, Map.of())
+                .tryMigration(
+                        List.of(records),
+                        step -> assertDoesNotThrow(() -> step.apply(connection, _ -> {})));
     }
 
     void update(RecordDescription... records) {

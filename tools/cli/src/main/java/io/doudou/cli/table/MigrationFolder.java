@@ -18,9 +18,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -35,27 +33,39 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
     /** Creates the tables that are older than the first migration; Flyway does not read it. */
     static final String BASELINE = "db/baseline.sql";
 
-    private static final Pattern VERSIONED = Pattern.compile("V(\\d+(?:[._]\\d+)*)(__.*)?\\.sql");
-    private static final Pattern REPEATABLE = Pattern.compile("R__.*\\.sql");
-    private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{(\\w+)}");
+    private static final Pattern VERSIONED =
+            Pattern.compile("V(\\d+(?:[._]\\d+)*)(__.*)?\\.(?i:sql)");
+    private static final Pattern REPEATABLE = Pattern.compile("R__.*\\.(?i:sql)");
+    private static final Pattern MEANT_AS_MIGRATION =
+            Pattern.compile("(?i)(v[_.-]*\\d|r\\d*_|\\d).*\\.sql");
 
     /** Replays the migrations in a scratch database, and compares that with the records. */
     public Proposal propose(ProjectTables tables, Planner.Terms terms) throws IOException {
+        refuseMisnamed();
         var scripts = new ArrayList<Script>();
         for (var file : inOrder()) {
-            scripts.add(new Script(name(file), withValues(Files.readString(file))));
+            scripts.add(new Script(name(file), Files.readString(file)));
         }
         return new ScratchDatabase(tables)
                 .use(
                         scratch -> {
                             var replay = new Replay(scratch);
+                            var placeholders = new Placeholders(scratch, environment);
                             for (var script : scripts) {
-                                replay.run(script.name(), script.text());
+                                replay.run(
+                                        script.name(),
+                                        placeholders.replace(script.name(), script.text()));
                             }
-                            var planner = new Planner(Catalog.of(scratch), terms);
-                            var proposal = planner.proposeMigration(tables.records());
-                            proposal.steps().forEach(step -> tryOut(step, scratch));
-                            return proposal;
+                            var catalog = Catalog.of(scratch);
+                            var proposal =
+                                    new Planner(catalog, terms)
+                                            .tryMigration(
+                                                    tables.records(),
+                                                    step -> tryOut(step, scratch));
+                            return new TimeNotes(
+                                            catalog.dialect(),
+                                            scripts.stream().map(Script::text).toList())
+                                    .addTo(proposal, tables.records(), terms.allowDrop());
                         });
     }
 
@@ -72,17 +82,22 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
         }
     }
 
-    private String withValues(String script) {
-        return PLACEHOLDER
-                .matcher(script)
-                .replaceAll(
-                        found -> {
-                            var key =
-                                    "FLYWAY_PLACEHOLDERS_"
-                                            + found.group(1).toUpperCase(Locale.ROOT);
-                            return Matcher.quoteReplacement(
-                                    environment.getOrDefault(key, found.group()));
-                        });
+    private void refuseMisnamed() throws IOException {
+        var misnamed =
+                files(MEANT_AS_MIGRATION).stream()
+                        .map(MigrationFolder::name)
+                        .filter(
+                                VERSIONED
+                                        .asMatchPredicate()
+                                        .or(REPEATABLE.asMatchPredicate())
+                                        .negate())
+                        .sorted()
+                        .toList();
+        if (!misnamed.isEmpty()) {
+            throw new Failure(
+                    "Flyway would never run %s: name a migration like V2__add_price.sql or R__views.sql, with two underscores"
+                            .formatted(String.join(", ", misnamed)));
+        }
     }
 
     /**
@@ -132,8 +147,21 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
     private BigInteger nextVersion() throws IOException {
         return files(VERSIONED).stream()
                 .map(file -> version(file)[0])
-                .reduce(BigInteger.ZERO, BigInteger::max)
+                .reduce(baselineVersion(), BigInteger::max)
                 .add(BigInteger.ONE);
+    }
+
+    /** Flyway takes the migrations up to this version for done on a database that has tables. */
+    private BigInteger baselineVersion() {
+        if (!Files.exists(resources.resolve(BASELINE))) {
+            return BigInteger.ZERO;
+        }
+        var major =
+                environment
+                        .getOrDefault("FLYWAY_BASELINE_VERSION", "")
+                        .strip()
+                        .replaceFirst("(?s)\\D.*", "");
+        return new BigInteger("0" + major).max(BigInteger.ONE);
     }
 
     /** As Flyway applies them to an empty database. */

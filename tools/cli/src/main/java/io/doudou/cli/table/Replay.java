@@ -104,9 +104,11 @@ final class Replay {
             execute(connection, statement.sql());
         } catch (SQLException refused) {
             var advice =
-                    "If tables are older than the first migration, put their SQL into "
-                            + MigrationFolder.BASELINE
-                            + ".";
+                    statement.sql().contains("${")
+                            ? "A placeholder ${name} needs the variable FLYWAY_PLACEHOLDERS_NAME."
+                            : "If tables are older than the first migration, put their SQL into "
+                                    + MigrationFolder.BASELINE
+                                    + ".";
             throw failure(name, statement, ProjectTables.reason(refused), advice);
         }
     }

@@ -43,6 +43,8 @@ class MigrationFolderTest {
                     """
                             .getBytes(UTF_8));
 
+    private static final String MEMORY = "jdbc:sqlite::memory:";
+
     @TempDir private Path resources;
 
     @Test
@@ -113,7 +115,7 @@ class MigrationFolderTest {
         }
         add("../baseline.sql", "create table note (id bigint primary key);");
         add("old/V2__text.sql", "alter table note add column text varchar(${size}); -- it's long;");
-        add("V10__body.sql", "alter table note rename column text to body");
+        add("V10__body.sql", "alter table ${flyway:defaultSchema}.note rename column text to body");
 
         var proposal = propose(url);
         assertThat(proposal.left()).singleElement().asString().contains("body", "2000");
@@ -123,6 +125,54 @@ class MigrationFolderTest {
         assertThat(propose(url).steps()).isEmpty();
         assertThat(query(url, "select * from note")).containsExactly("1");
         return files.stream().map(file -> String.valueOf(file.getFileName())).toList();
+    }
+
+    @Test
+    void theFirstMigrationAfterABaselineHasAVersionThatFlywayRuns() throws IOException {
+        add("../baseline.sql", "create table note (id bigint primary key);");
+        var steps = propose(MEMORY).steps();
+
+        assertThat(folder().write("a", steps).getFirst()).hasFileName("V2__a.sql");
+        var later = new MigrationFolder(resources, Map.of("FLYWAY_BASELINE_VERSION", "7.1"));
+        assertThat(later.write("b", steps).getFirst()).hasFileName("V8__b.sql");
+    }
+
+    @Test
+    void aMisnamedMigrationIsRefused() throws IOException {
+        add("afterMigrate.sql", "select 1");
+        add("V2_extra.sql", "select 1");
+
+        assertThatThrownBy(() -> propose(MEMORY))
+                .hasMessageStartingWith("Flyway would never run V2_extra.sql:");
+    }
+
+    @Test
+    void aPlaceholderWithoutAValueIsExplained() throws IOException {
+        add("V1__a.sql", "create table ${other} (n int)");
+
+        assertThatThrownBy(() -> propose(MEMORY)).hasMessageContaining("FLYWAY_PLACEHOLDERS_");
+    }
+
+    @Test
+    void localTimesBecomeInstantsOnlyWithPermission() throws IOException {
+        folder().write("a", propose(MEMORY, visit("LOCAL_DATE_TIME"), false).steps());
+        var instants = visit("INSTANT");
+
+        assertThat(propose(MEMORY, instants, false).left())
+                .containsExactly("take the local times of visit.at for times in UTC");
+        var files = folder().write("b", propose(MEMORY, instants, true).steps());
+        assertThat(files.getFirst()).content().contains("add an update that converts them");
+        assertThat(propose(MEMORY, instants, false).matches()).isTrue();
+    }
+
+    private static RecordDescription visit(String kind) {
+        return RecordDescription.parse(
+                """
+                {"record": "Visit", "name": "visit",
+                 "columns": [{"name": "at", "kind": "%s", "key": true}]}
+                """
+                        .formatted(kind)
+                        .getBytes(UTF_8));
     }
 
     @Test
@@ -175,12 +225,18 @@ class MigrationFolderTest {
     }
 
     private Proposal propose(String url) throws IOException {
+        return propose(url, NOTE, false);
+    }
+
+    private Proposal propose(String url, RecordDescription record, boolean allowDrop)
+            throws IOException {
         var libraries =
                 Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                         .map(Path::of)
                         .toList();
-        var tables = new ProjectTables(List.of(NOTE), new DatabaseAddress(url, "", ""), libraries);
-        return folder().propose(tables, new Planner.Terms(false, Map.of()));
+        var tables =
+                new ProjectTables(List.of(record), new DatabaseAddress(url, "", ""), libraries);
+        return folder().propose(tables, new Planner.Terms(allowDrop, Map.of()));
     }
 
     private void add(String name, String sql) throws IOException {
