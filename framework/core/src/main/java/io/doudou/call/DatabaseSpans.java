@@ -1,6 +1,9 @@
 package io.doudou.call;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
+
+import java.util.function.Supplier;
 
 /** A span recorder that tells databases apart. */
 @Internal
@@ -12,4 +15,10 @@ public interface DatabaseSpans extends SpanRecorder {
      * @param database its address without credentials, the same on all nodes
      */
     SpanRecorder of(String database);
+
+    /** Takes a connection, and records the wait for it if that is long or in vain. */
+    @Experimental
+    default <C> C connect(Supplier<C> pool) {
+        return pool.get();
+    }
 }

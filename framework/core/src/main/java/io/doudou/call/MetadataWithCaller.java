@@ -16,7 +16,9 @@ final class MetadataWithCaller extends AbstractMap<String, String> {
 
     private final Map<String, String> metadata;
     private final @Nullable Caller caller;
-    private final @Nullable RecordedStep step;
+
+    // Set before the handler of a request can pass its scope to other threads.
+    private @Nullable RecordedStep step;
 
     /**
      * @param metadata must not change
@@ -35,6 +37,14 @@ final class MetadataWithCaller extends AbstractMap<String, String> {
     static Map<String, String> with(Map<String, String> metadata, RecordedStep step) {
         var caller = metadata instanceof MetadataWithCaller called ? called.caller : null;
         return new MetadataWithCaller(of(metadata), caller, step);
+    }
+
+    static boolean adopt(Map<String, String> metadata, RecordedStep step) {
+        if (metadata instanceof MetadataWithCaller called && called.step == null) {
+            called.step = step;
+            return true;
+        }
+        return false;
     }
 
     static boolean hasCaller(Map<String, String> metadata) {
@@ -59,6 +69,11 @@ final class MetadataWithCaller extends AbstractMap<String, String> {
     @Override
     public Set<Entry<String, String>> entrySet() {
         return metadata.entrySet();
+    }
+
+    @Override
+    public int size() {
+        return metadata.size();
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.doudou.call;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,21 @@ public interface RecordedStep {
                 scope.traceParent(),
                 scope.traceState(),
                 MetadataWithCaller.with(scope.metadata(), this));
+    }
+
+    /**
+     * Makes this the step of a scope that the server has just made for one request, which saves
+     * binding a second one. False if the scope has a step, or no place for one.
+     */
+    @Experimental
+    default boolean adopt(CallScope scope) {
+        return MetadataWithCaller.adopt(scope.metadata(), this);
+    }
+
+    /** Whether its work must run in a new scope. A waiting thread pays for each frame of one. */
+    @Experimental
+    default boolean needsScope() {
+        return true;
     }
 
     /** The value of {@link #HEADER} in a message that is published in this step. */

@@ -67,6 +67,8 @@ public final class Database implements Resource {
     /** Notified of all statements; null if there is none, to avoid any overhead. */
     private volatile @Nullable StatementListener listener;
 
+    private volatile @Nullable DatabaseSpans spans;
+
     private Database(
             String name,
             DatabaseAddress address,
@@ -333,6 +335,9 @@ public final class Database implements Resource {
                 recorder instanceof DatabaseSpans named
                         ? named.of(address.toString().replaceFirst("^jdbc:", ""))
                         : recorder;
+        if (own instanceof DatabaseSpans waits) {
+            spans = waits;
+        }
         addListener(new StatementSpans(dialect, own));
     }
 
@@ -375,7 +380,8 @@ public final class Database implements Resource {
             Interrupts.check();
             return heldConnection.borrow();
         }
-        var connection = pool.borrow();
+        var recorder = spans;
+        var connection = recorder == null ? pool.borrow() : recorder.connect(pool::borrow);
         var currentListener = listener;
         return currentListener == null
                 ? connection

@@ -4,45 +4,42 @@ import io.doudou.data.sql.SqlScanner;
 import io.doudou.data.sql.SqlScanner.Kind;
 
 import java.util.Set;
-import java.util.function.IntFunction;
 
 /**
- * Replaces the literals of a statement with question marks. Numbers in DDL stay, because they are
- * sizes.
+ * Replaces the literals and comments of a statement with question marks. Numbers in DDL stay,
+ * because they are sizes.
  */
 final class SqlMask {
 
     private static final Set<String> DDL = Set.of("create", "alter", "drop", "comment", "truncate");
 
     private final String sql;
-    private final Dialect dialect;
+
     private final SqlScanner scanner;
     private final boolean keepsNumbers;
 
     private SqlMask(String sql, Dialect dialect, boolean keepsNumbers) {
         this.sql = sql;
-        this.dialect = dialect;
+
         this.scanner = new SqlScanner(sql, dialect.product());
         this.keepsNumbers = keepsNumbers;
     }
 
     static String of(String sql, Dialect dialect) {
         var mask = new SqlMask(sql, dialect, DDL.contains(SqlInspector.operation(sql)));
-        return mask.masked(mask.scanner::token);
+        return mask.masked();
     }
 
-    private String masked(IntFunction<SqlScanner.Token> tokens) {
+    private String masked() {
         var masked = new StringBuilder();
         for (int at = 0, end; at < sql.length(); at = end) {
-            var token = tokens.apply(at);
+            var token = scanner.token(at);
             boolean isNumber = Character.isDigit(sql.charAt(at)) && !keepsNumbers;
             end = isNumber ? endOfNumber(at) : token.end();
             if (isNumber || token.kind() == Kind.STRING) {
                 masked.append('?');
             } else if (token.kind() == Kind.COMMENT) {
-                // On its own, so that an apostrophe in it cannot uncover the next literal.
-                var comment = new SqlMask(sql.substring(at, end), dialect, keepsNumbers);
-                masked.append(comment.masked(comment.scanner::code));
+                masked.append(sql.charAt(end - 1) == '\n' ? "/* ? */\n" : "/* ? */");
             } else {
                 masked.append(sql, at, end);
             }

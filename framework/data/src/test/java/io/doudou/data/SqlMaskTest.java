@@ -47,4 +47,10 @@ class SqlMaskTest {
         assertThat(SqlMask.of("select '" + "x".repeat(1_000_000) + "'", Dialect.H2))
                 .isEqualTo("select ?");
     }
+
+    @Test
+    void theWordsOfCommentsAreMasked() {
+        assertThat(SqlMask.of("/* for ada */ select a -- token abc\nfrom b", Dialect.POSTGRES))
+                .isEqualTo("/* ? */ select a /* ? */\nfrom b");
+    }
 }

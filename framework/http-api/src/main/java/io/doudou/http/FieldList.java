@@ -19,6 +19,9 @@ public final class FieldList extends HeaderList implements Headers {
 
     private @Nullable X509Certificate certificate;
 
+    /** Only the headers of a received request have one. */
+    @Nullable RequestEnd end;
+
     /** Creates an empty list. */
     public FieldList() {}
 
@@ -55,6 +58,7 @@ public final class FieldList extends HeaderList implements Headers {
     public FieldList copy() {
         var copy = new FieldList((HeaderList) this);
         copy.certificate = certificate;
+        copy.end = end;
         return copy;
     }
 

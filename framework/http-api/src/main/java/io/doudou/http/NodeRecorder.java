@@ -1,9 +1,12 @@
 package io.doudou.http;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.broker.Receiver;
 import io.doudou.job.Job;
 import io.doudou.option.Settings;
+import io.doudou.registry.Registry;
+import io.doudou.registry.Service;
 import io.doudou.time.Ticker;
 
 import java.util.List;
@@ -66,6 +69,12 @@ public interface NodeRecorder extends Tracing {
     /** The tracing of the deliveries of a subscription. */
     Tracing deliveries(String topic, Optional<String> queue, Receiver receiver);
 
-    /** Begins the span of a call that stays in the process. It is not exported. */
+    /**
+     * Begins the span of a call that stays in the process, or finds no node. It is not exported.
+     */
     Span beginInProcess(String service, String method);
+
+    /** Notes how the nodes of a called service have changed; the registry knows why they left. */
+    @Experimental
+    default void noteNodes(List<Service> before, List<Service> now, Registry registry) {}
 }

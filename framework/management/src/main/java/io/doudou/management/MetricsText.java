@@ -19,6 +19,7 @@ final class MetricsText {
 
     /**
      * Writes metrics; those of one name stand together below one header, as the format requires.
+     * The counters {@code X_sum} and {@code X_count} are one summary.
      */
     static String of(List<? extends Metric> metrics) {
         var byName = new LinkedHashMap<String, List<Metric>>();
@@ -26,13 +27,27 @@ final class MetricsText {
             byName.computeIfAbsent(metric.name(), name -> new ArrayList<>()).add(metric);
         }
         var text = new StringBuilder();
-        byName.values().forEach(family -> write(text, family));
+        for (var family : byName.values()) {
+            var first = family.getFirst();
+            var stem = first.name().replaceFirst("_(sum|count)$", "");
+            var sums = byName.get(stem + "_sum");
+            var counts = byName.get(stem + "_count");
+            if (sums == null
+                    || counts == null
+                    || byName.containsKey(stem)
+                    || !sums.getFirst().isCounter()) {
+                head(text, first.name(), first.isCounter() ? "counter" : "gauge", first.help());
+                write(text, family);
+            } else if (first.name().endsWith("_sum")) {
+                head(text, stem, "summary", first.help());
+                write(text, sums);
+                write(text, counts);
+            }
+        }
         return text.toString();
     }
 
     private static void write(StringBuilder text, List<Metric> family) {
-        var first = family.getFirst();
-        head(text, first.name(), first.isCounter() ? "counter" : "gauge", first.help());
         for (var metric : family) {
             text.append(metric.name()).append(labels(metric.labels())).append(' ');
             text.append(number(metric.value())).append('\n');

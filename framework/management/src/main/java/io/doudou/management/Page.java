@@ -28,6 +28,7 @@ enum Page {
     DEAD_LETTER_PROGRESS("GetDeadLetterProgress", "GET", "/dead-letters/progress"),
     MAP("GetConsoleMap", "GET", "/api/map"),
     SERVICE("GetConsoleService", "GET", "/api/service"),
+    HISTORY("GetConsoleHistory", "GET", "/api/history"),
     DOCUMENT("GetConsoleOpenAPI", "GET", "/api/openapi"),
     SETTINGS("GetConsoleSettings", "GET", "/api/settings"),
     CONTRACTS("GetConsoleContracts", "GET", "/api/contracts"),

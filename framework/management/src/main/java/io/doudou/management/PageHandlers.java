@@ -85,6 +85,7 @@ final class PageHandlers {
             case DEAD_LETTER_PROGRESS -> ofDeadLetters(events::progress);
             case MAP -> request -> console.get().map(request);
             case SERVICE -> request -> console.get().service(request);
+            case HISTORY -> request -> console.get().history(request);
             case DOCUMENT -> request -> console.get().document(request);
             case SETTINGS -> request -> console.get().settings(request);
             case CONTRACTS -> request -> console.get().contracts(request);

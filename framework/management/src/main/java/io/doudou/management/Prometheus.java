@@ -101,10 +101,9 @@ final class Prometheus implements Handler {
         for (var timing : timings) {
             line(text, "http_requests_total", labels(timing), timing.count());
         }
-        head(text, "response_status", "counter", "Responses by status.");
-        for (var each : requests.statuses().entrySet()) {
-            line(text, "response_status", "status=\"" + each.getKey() + "\"", each.getValue());
-        }
+        statuses(text, "http_responses_total", "counter");
+        // The name of a counter must end in _total; queries work on a metric of any type.
+        statuses(text, "response_status", "untyped");
         head(text, "http_response_time_seconds", "histogram", "Response time by route.");
         for (var timing : timings) {
             histogram(
@@ -115,6 +114,12 @@ final class Prometheus implements Handler {
                     timing.seconds());
         }
         return text.toString();
+    }
+
+    private void statuses(StringBuilder text, String name, String type) {
+        head(text, name, type, "Responses by status.");
+        requests.statuses()
+                .forEach((status, count) -> line(text, name, "status=\"" + status + "\"", count));
     }
 
     private String callText() {

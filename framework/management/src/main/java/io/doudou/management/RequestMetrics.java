@@ -1,12 +1,16 @@
 package io.doudou.management;
 
+import io.doudou.http.Body;
 import io.doudou.http.Filter;
 import io.doudou.http.Handler;
 import io.doudou.http.Request;
+import io.doudou.http.RequestEnd;
 import io.doudou.http.Response;
 import io.doudou.management.recording.CallTotals;
 import io.doudou.time.Ticker;
 
+import java.io.FilterInputStream;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -14,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 
@@ -108,8 +113,38 @@ final class RequestMetrics {
         public Response filter(Request request, Handler next) throws Exception {
             var begin = ticker.nanos();
             var response = next.handle(request);
-            count(response.status(), ticker.nanos() - begin);
+            long took = ticker.nanos() - begin;
+            var end = RequestEnd.of(request);
+            if (response.status() == 200 && end.hasProtocolStatus()) {
+                return atEnd(response, () -> count(status(end), took));
+            }
+            count(response.status(), took);
             return response;
+        }
+
+        private static int status(RequestEnd end) {
+            var fault = end.protocolFault();
+            return fault == null ? 200 : fault.status();
+        }
+
+        /** Runs the action once, when the body has been sent. */
+        private static Response atEnd(Response response, Runnable action) {
+            if (!(response.body() instanceof Body.Stream stream)) {
+                action.run();
+                return response;
+            }
+            var isClosed = new AtomicBoolean();
+            var content =
+                    new FilterInputStream(stream.content()) {
+                        @Override
+                        public void close() throws IOException {
+                            if (!isClosed.getAndSet(true)) {
+                                action.run();
+                            }
+                            super.close();
+                        }
+                    };
+            return response.with(new Body.Stream(stream.size(), content));
         }
 
         private void count(int status, long took) {

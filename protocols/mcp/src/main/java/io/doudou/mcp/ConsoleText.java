@@ -114,7 +114,7 @@ final class ConsoleText {
                 span.at("depth").isNumber()
                         ? Math.clamp(Long.parseLong(span.at("depth").text()), 0, DEPTH_MAX)
                         : 0;
-        line(depth, step(span) + fields(span, "target", "statement"));
+        line(depth, step(span) + fields(span, "target", "statement", "runs", "invalid", "line"));
         span.at("logs").elements().forEach(log -> log(depth + 1, log));
     }
 

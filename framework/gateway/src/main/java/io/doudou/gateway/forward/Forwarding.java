@@ -12,6 +12,7 @@ import io.doudou.http.FieldList;
 import io.doudou.http.Handler;
 import io.doudou.http.Outgoing;
 import io.doudou.http.Request;
+import io.doudou.http.RequestEnd;
 import io.doudou.http.Response;
 import io.doudou.http.client.RelayClients;
 import io.doudou.http.dispatch.Endpoint;
@@ -151,6 +152,9 @@ final class Forwarding implements Handler {
             var response =
                     shared.clients()
                             .send(destination.service(), kind == Kind.GRPC, outgoing, call, limit);
+            if (kind == Kind.GRPC) {
+                RequestEnd.of(request).judgeBy(() -> kind.fault(response));
+            }
             return ServiceResponses.of(response, head.method(), kind, sent.isSwitched());
         } catch (ServiceException failure) {
             throw forClient(failure, limit);
@@ -183,6 +187,7 @@ final class Forwarding implements Handler {
     private List<Node> presentNodes() {
         try {
             return shared.router().match(head) instanceof Match.Forward(var _, var now)
+                            && !now.nodes().isEmpty()
                             && now.service().equals(destination.service())
                             && now.target().equals(destination.target())
                             && now.mark().equals(destination.mark())

@@ -1,6 +1,8 @@
 package io.doudou.gateway.forward;
 
 import io.doudou.call.HeaderList;
+import io.doudou.fault.Fault;
+import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.RelayedProtocol;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.protocol.Head;
@@ -46,6 +48,11 @@ public enum Kind implements RelayedProtocol {
     @Override
     public boolean meansUnavailable(HeaderList headers) {
         return this == GRPC && GRPC_UNAVAILABLE.equals(headers.get(GRPC_STATUS));
+    }
+
+    @Override
+    public @Nullable Fault fault(NodeResponse response) {
+        return this == GRPC ? GrpcOutcome.fault(response) : null;
     }
 
     private static boolean isGrpc(@Nullable String type) {

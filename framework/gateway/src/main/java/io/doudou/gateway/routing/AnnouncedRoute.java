@@ -50,9 +50,7 @@ record AnnouncedRoute(Claim claim, String mark, NodeChoice choice, NodeChoice so
     Routing route(String target, Kind kind, HeaderList headers, IntSupplier dice) {
         var service = claim.key().service();
         var nodes = (kind == Kind.WEBSOCKET ? sockets : choice).nodes(headers, dice);
-        if (nodes.isEmpty()) {
-            return Routing.Refused.noNode(service);
-        }
+
         var route = claim.route();
         return new Routing.Forward(
                 service,

@@ -48,9 +48,7 @@ record PrefixRoute(Prefix prefix, String basePath, NodeChoice choice, boolean ke
             return new Routing.Refused(ForwardedMark.unknownRoute(), "");
         }
         var nodes = choice.nodes(headers, dice);
-        if (nodes.isEmpty()) {
-            return Routing.Refused.noNode(prefix.service());
-        }
+
         var query = target.query().isEmpty() ? "" : "?" + target.query();
         return new Routing.Forward(
                 prefix.service(),

@@ -13,7 +13,7 @@ public sealed interface Routing {
     /**
      * The request goes to a service.
      *
-     * @param nodes the only ones that may get it; never empty
+     * @param nodes the only ones that may get it; without any, it fails as a call of its route
      * @param name of the route
      * @param method the verb of the route, which differs from the request's for HEAD, gRPC and
      *     WebSocket; {@code *} for a prefix
@@ -45,13 +45,7 @@ public sealed interface Routing {
      * @param allow the header {@code Allow} of a 405, which is also the result for {@code OPTIONS};
      *     else empty
      */
-    record Refused(Fault fault, String allow) implements Routing {
-
-        static Refused noNode(String service) {
-            var detail = "No node of " + service + " is available.";
-            return new Refused(new Fault(503, "upstream.unreachable", detail), "");
-        }
-    }
+    record Refused(Fault fault, String allow) implements Routing {}
 
     /** No service has a public route for the path. */
     record Unknown() implements Routing {}

@@ -25,6 +25,7 @@ final class BalancedCall implements Failover {
     private final List<ServiceException> failures = new ArrayList<>(0);
     private Set<String> tried = Set.of();
     private int attempts;
+    private boolean isSent;
 
     BalancedCall(
             Outgoing request,
@@ -67,6 +68,15 @@ final class BalancedCall implements Failover {
     void beginAttempt(Node node) {
         attempts++;
         tried = Candidates.plus(tried, node);
+    }
+
+    void markSent() {
+        isSent = true;
+    }
+
+    /** Whether an attempt has reached the call filters, which record it. */
+    boolean isSent() {
+        return isSent;
     }
 
     int attempts() {

@@ -1,5 +1,6 @@
 package io.doudou.http.client;
 
+import io.doudou.fault.ServiceException;
 import io.doudou.http.Outgoing;
 import io.doudou.http.retry.RetryRules;
 import io.doudou.http.socket.NodeResponse;
@@ -20,6 +21,7 @@ final class BalancedClient implements Client, AutoCloseable {
     private final Peers peers;
     private final CalledMethods methods;
     private final RetryStep steps;
+    private final CallFilters filters;
 
     /**
      * Creates a client; connections are opened on demand.
@@ -34,6 +36,8 @@ final class BalancedClient implements Client, AutoCloseable {
             Duration attemptTimeout,
             Ticker ticker) {
         this.peers = peers;
+        this.filters = filters;
+        peers.reportTo(filters);
         this.methods = new CalledMethods(peers, balancing, ticker);
         var send = new SendStep(filters, attemptTimeout, ticker);
         var record = new RecordStep(balancing.avoidsSlowNodes(), ticker, send);
@@ -47,9 +51,16 @@ final class BalancedClient implements Client, AutoCloseable {
     }
 
     NodeResponse send(Outgoing request, TimeLimit limit, CallStrategy strategy) {
-        return steps.run(
-                new BalancedCall(
-                        request, limit, strategy, methods.of(request), steps.retriesMax()));
+        var call =
+                new BalancedCall(request, limit, strategy, methods.of(request), steps.retriesMax());
+        try {
+            return steps.run(call);
+        } catch (ServiceException failure) {
+            if (!call.isSent()) {
+                filters.recordUnsent(peers.service(), request, failure);
+            }
+            throw failure;
+        }
     }
 
     void closeIdle() {

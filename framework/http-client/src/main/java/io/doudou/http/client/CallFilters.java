@@ -1,11 +1,16 @@
 package io.doudou.http.client;
 
+import io.doudou.fault.ServiceException;
 import io.doudou.http.Attempt;
 import io.doudou.http.CallFilter;
+import io.doudou.http.NodeRecorder;
 import io.doudou.http.Outgoing;
 import io.doudou.http.Tracing;
 import io.doudou.http.socket.NodeResponse;
+import io.doudou.http.socket.RelayedProtocol;
 import io.doudou.registry.Node;
+import io.doudou.registry.Registry;
+import io.doudou.registry.Service;
 
 import org.jspecify.annotations.Nullable;
 
@@ -48,10 +53,13 @@ public final class CallFilters {
             return send.apply(request);
         }
         var attempt = new Attempt(service, node, number, request);
+        if (recorder != null && list.isEmpty()) {
+            return TracedAttempt.run(recorder, attempt, null, send);
+        }
         var chain = new Chain(attempt, send);
         return recorder == null
                 ? chain.run()
-                : TracedAttempt.run(recorder, attempt, false, chain::run);
+                : TracedAttempt.run(recorder, attempt, null, _ -> chain.run());
     }
 
     /** Makes an attempt of a gateway: it is traced, but passes no filter of the program. */
@@ -60,13 +68,30 @@ public final class CallFilters {
             Node node,
             int number,
             Outgoing request,
+            RelayedProtocol protocol,
             Function<Outgoing, NodeResponse> send) {
         var recorder = tracing;
         if (recorder == null) {
             return send.apply(request);
         }
         var attempt = new Attempt(service, node, number, request);
-        return TracedAttempt.run(recorder, attempt, true, () -> send.apply(attempt.request()));
+        return TracedAttempt.run(recorder, attempt, protocol, send);
+    }
+
+    /** Records a call that failed without an attempt, as when its service has no node. */
+    void recordUnsent(String service, Outgoing request, ServiceException failure) {
+        if (tracing instanceof NodeRecorder recorder) {
+            try (var span = recorder.beginInProcess(service, request.name())) {
+                span.failed(failure);
+            }
+        }
+    }
+
+    /** Records that the registry has changed the nodes of a service. */
+    void recordNodes(List<Service> before, List<Service> now, Registry registry) {
+        if (tracing instanceof NodeRecorder recorder) {
+            recorder.noteNodes(before, now, registry);
+        }
     }
 
     /** One attempt on its way through the filters. */

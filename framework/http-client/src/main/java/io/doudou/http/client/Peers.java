@@ -56,6 +56,7 @@ final class Peers implements AutoCloseable {
 
     // Guarded by this.
     private @Nullable Watch watch;
+    private @Nullable CallFilters observer;
     private @Nullable Worker watchWorker;
     private @Nullable Worker expiryWorker;
     private volatile boolean closed;
@@ -80,6 +81,11 @@ final class Peers implements AutoCloseable {
         this.connect = connect;
         this.workers = workers;
         this.ticker = ticker;
+    }
+
+    /** Tells the recorder of these filters when nodes come and go. */
+    synchronized void reportTo(CallFilters filters) {
+        observer = filters;
     }
 
     String service() {
@@ -149,6 +155,9 @@ final class Peers implements AutoCloseable {
 
     private synchronized View update(List<Service> versions) {
         var before = view == null ? View.EMPTY : view;
+        if (view != null && observer != null) {
+            observer.recordNodes(before.versions(), versions, registry);
+        }
         var peers = new LinkedHashMap<String, Peer>();
         for (var version : versions) {
             version.nodes().stream()

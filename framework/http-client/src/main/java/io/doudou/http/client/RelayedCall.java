@@ -65,6 +65,7 @@ final class RelayedCall implements CallStrategy {
                 to.node(),
                 call.attempts(),
                 call.request(),
+                relay.protocol(),
                 outgoing -> connections.relay(outgoing, relay, limit));
     }
 

@@ -30,6 +30,7 @@ record SendStep(CallFilters filters, Duration attemptTimeout, Ticker ticker) {
             if (Preflight.findsNoMethod(call, to, limit)) {
                 return new Failed(Verdict.NO_METHOD, true, Preflight.failure(call, to));
             }
+            call.markSent();
             var response = call.strategy().send(call, to, limit, filters);
             return call.strategy().interpret(call, to.node(), judge(call, response), ticker);
         } catch (ServiceException failure) {

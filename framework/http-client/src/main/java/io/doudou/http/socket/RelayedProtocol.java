@@ -1,6 +1,9 @@
 package io.doudou.http.socket;
 
 import io.doudou.call.HeaderList;
+import io.doudou.fault.Fault;
+
+import org.jspecify.annotations.Nullable;
 
 /** What the client must know about the protocol of a request that a gateway passes on. */
 public interface RelayedProtocol {
@@ -13,4 +16,11 @@ public interface RelayedProtocol {
 
     /** Whether these headers of a response say what the status 503 says in HTTP. */
     boolean meansUnavailable(HeaderList headers);
+
+    /**
+     * The failure that a response reports apart from its HTTP status, once it was read; or null.
+     */
+    default @Nullable Fault fault(NodeResponse response) {
+        return null;
+    }
 }

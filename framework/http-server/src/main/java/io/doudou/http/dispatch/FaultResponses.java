@@ -11,6 +11,7 @@ import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.ErrorForm;
 import io.doudou.http.Request;
+import io.doudou.http.RequestEnd;
 import io.doudou.http.Response;
 import io.doudou.http.filter.Decompression;
 import io.doudou.http.text.HeaderNames;
@@ -80,6 +81,10 @@ public record FaultResponses(
             throw overflow;
         }
         var id = CallScope.current().requestId();
+        if (RequestEnd.of(request).isCausedByClient(failure)) {
+            var gone = new Fault(RequestEnd.CLIENT_GONE, "client.gone", "The client has left.");
+            return document(gone, path, id);
+        }
         return request.protocol() == Request.Protocol.HTTP
                 ? refusal(failure, path, id)
                 : response(failure, path, id);

@@ -1,8 +1,10 @@
 package io.doudou.http.dispatch;
 
+import io.doudou.call.RecordedStep;
 import io.doudou.http.Body;
 import io.doudou.http.Handler;
 import io.doudou.http.Request;
+import io.doudou.http.RequestEnd;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Tracing;
@@ -34,7 +36,10 @@ record TracedHandler(
         var span = tracing.begin(new Tracing.Served(root, route, request));
         Response response;
         try {
-            response = span.call(() -> respond(span, request));
+            response =
+                    span instanceof RecordedStep step && !step.needsScope()
+                            ? respond(span, request)
+                            : span.call(() -> respond(span, request));
         } catch (StackOverflowError endless) {
             // NestedCalls reports it further out.
             span.close();
@@ -42,9 +47,9 @@ record TracedHandler(
         }
         span.answered(response.status());
         if (response.body() instanceof Body.Stream stream && !request.method().equals("HEAD")) {
-            return response.with(tracedBody(stream, span));
+            return response.with(tracedBody(stream, span, RequestEnd.of(request)));
         }
-        span.close();
+        close(span, RequestEnd.of(request));
         return response;
     }
 
@@ -58,12 +63,21 @@ record TracedHandler(
         }
     }
 
-    private static Body tracedBody(Body.Stream body, Tracing.Span span) {
+    private static Body tracedBody(Body.Stream body, Tracing.Span span, RequestEnd end) {
         InputStream content =
                 body.content() instanceof ItemStream items
                         ? items.onFailure(span::failed)
                         : body.content();
         return new Body.Stream(
-                body.size(), new SpanStream(span::failed, span::close, content, body.size()));
+                body.size(),
+                new SpanStream(span::failed, () -> close(span, end), content, body.size()));
+    }
+
+    private static void close(Tracing.Span span, RequestEnd end) {
+        var fault = end.protocolFault();
+        if (fault != null) {
+            span.failed(fault);
+        }
+        span.close();
     }
 }

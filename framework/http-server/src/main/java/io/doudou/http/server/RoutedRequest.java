@@ -4,6 +4,7 @@ import io.doudou.fault.Fault;
 import io.doudou.http.Body;
 import io.doudou.http.FieldList;
 import io.doudou.http.Request;
+import io.doudou.http.RequestEnd;
 import io.doudou.http.Response;
 import io.doudou.http.dispatch.Endpoint;
 import io.doudou.http.dispatch.Fallback;
@@ -34,6 +35,7 @@ final class RoutedRequest {
     private final RequestHead head;
     private final FieldList headers;
     private final String id;
+    private final RequestEnd end;
     private Target target = UNKNOWN;
     private RouteTable.@Nullable Found found;
 
@@ -45,6 +47,11 @@ final class RoutedRequest {
         this.head = head;
         this.headers = FieldList.from(head.headers());
         this.id = parts.ids().of(headers.get(HeaderNames.REQUEST_ID));
+        this.end = RequestEnd.attachTo(headers);
+    }
+
+    RequestEnd end() {
+        return end;
     }
 
     /**

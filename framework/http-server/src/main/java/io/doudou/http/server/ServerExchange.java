@@ -63,6 +63,9 @@ final class ServerExchange implements NearDeadlines.Watched {
     private final HandlerControl handler = new HandlerControl(this);
     private State state = State.RECEIVING;
 
+    // Whether the server closes the connection, for which the client is not to blame.
+    private boolean isCancelled;
+
     // Null until the state is RESPONDING.
     private @Nullable StreamedResponse streamed;
 
@@ -394,6 +397,9 @@ final class ServerExchange implements NearDeadlines.Watched {
     /** The client is gone and needs no response. */
     void clientGone() {
         if (state != State.DONE) {
+            if (!isCancelled) {
+                request.end().clientGone();
+            }
             stop(ExchangeFaults.clientGone());
         }
     }
@@ -403,6 +409,7 @@ final class ServerExchange implements NearDeadlines.Watched {
      * stream of values get the reason; all others lose their connection.
      */
     void cancel() {
+        isCancelled = true;
         if (body.isOpenEnded() || streamed != null) {
             endEarly(ExchangeFaults.shuttingDown());
         }

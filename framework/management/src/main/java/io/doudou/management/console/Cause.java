@@ -10,9 +10,10 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The step that explains a trace: its deepest failure, or else the one that took the time.
+ * The step that explains a trace: its deepest failure or refusal, or else the one that took the
+ * time.
  *
- * @param kind {@code failure} or {@code time}
+ * @param kind {@code failure}, {@code refusal} or {@code time}
  */
 record Cause(Step step, String kind, String message) {
 
@@ -20,6 +21,9 @@ record Cause(Step step, String kind, String message) {
 
     /** As in the choice of the traces that a node keeps. */
     private static final long SLOW_MICROS = 25_000;
+
+    /** So many runs of a statement are a loop. */
+    private static final int LOOP_RUNS = 10;
 
     /**
      * The deepest failure. One that has reached the top goes before one that a retry has mended.
@@ -32,6 +36,36 @@ record Cause(Step step, String kind, String message) {
                                 .thenComparingInt(step -> step.depth)
                                 .thenComparingLong(Step::end))
                 .map(step -> new Cause(step, "failure", step.title() + " failed" + why(step)));
+    }
+
+    /** Where the 4xx of the first step came from. */
+    static Optional<Cause> ofRefusal(List<Step> steps) {
+        var first = steps.getFirst();
+        if (!first.isRefused()) {
+            return Optional.empty();
+        }
+        if (first.text("status").equals("499")) {
+            return Optional.of(
+                    new Cause(
+                            first,
+                            "refusal",
+                            "The client left before the response. " + ofTime(steps).message()));
+        }
+        return steps.stream()
+                .filter(step -> step.text("status").equals(first.text("status")))
+                .max(
+                        Comparator.comparingInt((Step step) -> step.depth)
+                                .thenComparingLong(Step::end))
+                .map(step -> new Cause(step, "refusal", refusal(step)));
+    }
+
+    private static String refusal(Step step) {
+        var code = (step.text("status") + " " + step.text("faultCode")).strip();
+        var invalid = step.attribute("invalid");
+        return step.title()
+                + " was refused with "
+                + code
+                + (invalid.isEmpty() ? "" : ": " + invalid);
     }
 
     private static String why(Step step) {
@@ -62,15 +96,49 @@ record Cause(Step step, String kind, String message) {
                         .max(Comparator.comparingLong(Cause::ownMicros))
                         .orElseThrow();
         var step = most.stream().max(Comparator.comparingLong(Step::ownMicros)).orElseThrow();
-        var times = most.size() == 1 ? "" : ", " + most.size() + " times,";
-        var message =
-                "%s%s took %s of %s ms"
-                        .formatted(
-                                step.title(),
-                                times,
-                                rounded(ownMicros(most)),
-                                rounded(Step.micros(steps)));
-        return new Cause(step, "time", message);
+        var total = " of " + rounded(Step.micros(steps)) + " ms";
+        var crowded =
+                steps.stream().max(Comparator.comparingLong(Step::droppedMicros)).orElseThrow();
+        if (crowded.droppedMicros() > ownMicros(most)) {
+            return new Cause(
+                    crowded,
+                    "time",
+                    "%s steps below %s, too many to keep, took %s%s"
+                            .formatted(
+                                    crowded.text("droppedSpans"),
+                                    crowded.title(),
+                                    rounded(crowded.droppedMicros()),
+                                    total));
+        }
+        return loopIn(step)
+                .map(
+                        loop ->
+                                new Cause(
+                                        loop,
+                                        "time",
+                                        "%s ms, and the loop around it %s%s"
+                                                .formatted(
+                                                        took(List.of(loop)),
+                                                        rounded(loop.duration),
+                                                        total)))
+                .orElseGet(() -> new Cause(step, "time", took(most) + total));
+    }
+
+    /**
+     * Building statements and reading their rows is the method's time, but the loop explains it.
+     */
+    private static Optional<Step> loopIn(Step step) {
+        return step.children.stream()
+                .filter(child -> child.runs() >= LOOP_RUNS && 2 * child.duration >= step.duration)
+                .max(Comparator.comparingLong(Step::runs));
+    }
+
+    private static String took(List<Step> same) {
+        long runs = same.stream().mapToLong(Step::runs).sum();
+        return same.getFirst().title()
+                + (runs == 1 ? "" : ", " + runs + " times,")
+                + " took "
+                + rounded(ownMicros(same));
     }
 
     private static long ownMicros(List<Step> steps) {
@@ -82,6 +150,10 @@ record Cause(Step step, String kind, String message) {
     }
 
     Json json() {
-        return Json.object().put("spanId", step.id).put("kind", kind).put("message", message);
+        return Json.object()
+                .put("spanId", step.id)
+                .put("kind", kind)
+                .put("message", message)
+                .putIfNotEmpty("line", step.line);
     }
 }

@@ -69,6 +69,15 @@ public final class Console {
         return page(view.json(), all, request);
     }
 
+    /** The last hour of a service, with the starts and ends of its nodes. */
+    public Response history(Request request) throws InterruptedException {
+        var name = required(request, "service");
+        // Not a kind of its own, which would make older nodes refuse.
+        var arguments = Json.object().put("service", name).put("history", true);
+        var all = peers.askAll(question(Kind.SERVICE, arguments, request));
+        return page(HistoryView.of(name, all, ticker.now()), all, request);
+    }
+
     /** The OpenAPI document of a service, from the first of its nodes that has one. */
     public Response document(Request request) throws InterruptedException {
         var name = required(request, "service");
@@ -116,7 +125,7 @@ public final class Console {
     /** The recent, slow or failed traces that meet the conditions. */
     public Response traces(Request request) throws InterruptedException {
         access.requireTrusted(request);
-        var search = TraceList.search(Input.of(request));
+        var search = TraceList.search(Input.of(request), ticker.now());
         var all = peers.askAll(question(Kind.TRACES, search, request));
         return page(TraceList.of(all, search), all, request);
     }
@@ -127,6 +136,7 @@ public final class Console {
         var id = required(request, "id");
         var all = peers.askAll(question(Kind.TRACE, Json.object().put("id", id), request));
         var traceId = Waterfall.traceOf(id, all).orElse(id);
+        var others = Waterfall.others(traceId, all);
         if (!traceId.equals(id)) {
             // Not every part of a trace knows the id of the request.
             all =
@@ -140,7 +150,7 @@ public final class Console {
                             + " newer ones displace them, and those of a stopped node are gone.",
                     all);
         }
-        return page(waterfall.json(), all, request);
+        return page(waterfall.json().copy().putIfNotEmpty("others", others), all, request);
     }
 
     /** Changes a log level on all nodes of a service, for a while. */

@@ -119,6 +119,14 @@ final class Edges {
         return Optional.of(edge);
     }
 
+    /** The traffic of all edges to a vertex. */
+    static Traffic to(String id, List<Sum> edges) {
+        return edges.stream()
+                .filter(edge -> edge.to.equals(id))
+                .map(edge -> edge.traffic)
+                .reduce(Traffic.NONE, Traffic::plus);
+    }
+
     static String kind(String id) {
         return id.substring(0, Math.max(0, id.indexOf(':')));
     }

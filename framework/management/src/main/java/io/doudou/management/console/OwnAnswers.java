@@ -118,6 +118,9 @@ final class OwnAnswers {
 
     private Json service(Question question) throws InterruptedException, IOException {
         var name = question.text("service");
+        if (question.arguments().at("history").isTrue()) {
+            return HistoryView.ofNode(recording, name);
+        }
         var json = state.service(name, question.isTrusted());
         levels.ifPresent(each -> json.put("logLevel", each.state()));
         var declared = declaredName(name);

@@ -9,7 +9,9 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Joins the answers of all nodes to the page of one service. */
@@ -34,7 +36,11 @@ final class ServiceView {
 
     Json json() {
         var json = Json.object().put("name", name);
-        json.put("health", nodes.isEmpty() ? "unknown" : nodes.health());
+        json.put(
+                "health",
+                nodes.isEmpty()
+                        ? SystemMap.healthWithoutNodes(Edges.to(id, edges))
+                        : nodes.health());
         json.put(
                 "hasDocument",
                 nodes.answers().stream().anyMatch(it -> it.content().at("hasDocument").isTrue()));
@@ -43,6 +49,7 @@ final class ServiceView {
                         nodes.answers().stream().map(this::node),
                         nodes.missing().stream().map(ServiceView::node));
         json.put("nodes", rows.sorted(Comparator.comparing(row -> row.at("node").text())).toList());
+        json.put("versions", versions());
         json.put("methods", methods());
         json.put("callers", edges(edge -> edge.to.equals(id)));
         json.put("callees", edges(edge -> edge.from.equals(id)));
@@ -96,8 +103,7 @@ final class ServiceView {
                         "heapMaxBytes",
                         "inFlight"));
         json.put("cpu", Figures.decimal(Untrusted.number(content, "cpuPerMille") / 1000.0));
-        var served = Untrusted.list(content, "methods").stream().map(Figures::traffic);
-        json.putAll(Figures.forUser(served.reduce(Traffic.NONE, Traffic::plus)));
+        json.putAll(Figures.forUser(served(answer)));
         json.put(
                 "checks",
                 Untrusted.copyEach(content, "checks", "name", "status", "critical", "error"));
@@ -107,6 +113,33 @@ final class ServiceView {
                         content, "workers", "name", "status", "since", "restarts", "error"));
         return json.put(
                 "logLevel", Untrusted.copy(content.at("logLevel"), "level", "logger", "until"));
+    }
+
+    private static Traffic served(Answer answer) {
+        return Untrusted.list(answer.content(), "methods").stream()
+                .map(Figures::traffic)
+                .reduce(Traffic.NONE, Traffic::plus);
+    }
+
+    /** The traffic of each version, by which a canary is judged. */
+    private List<Json> versions() {
+        var rows = new ArrayList<Json>();
+        var byVersion =
+                new TreeMap<>(
+                        nodes.answers().stream()
+                                .collect(Collectors.groupingBy(each -> each.version(name))));
+        for (var version : byVersion.entrySet()) {
+            var traffic =
+                    version.getValue().stream()
+                            .map(ServiceView::served)
+                            .reduce(Traffic.NONE, Traffic::plus);
+            rows.add(
+                    Json.object()
+                            .put("version", version.getKey())
+                            .put("nodes", version.getValue().size())
+                            .putAll(Figures.forUser(traffic)));
+        }
+        return rows;
     }
 
     private static Json node(Missing node) {

@@ -5,11 +5,24 @@ import io.doudou.codec.tree.Json;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 
 /** A span at its place in the waterfall of a trace. Not thread-safe. */
 final class Step {
 
     private static final int ATTRIBUTES_MAX = 32;
+
+    /** The attributes that readers get as members of their own, or not at all. */
+    private static final Set<String> INTERPRETED =
+            Set.of(
+                    "sql",
+                    "line",
+                    "invalid",
+                    "wait",
+                    "runs",
+                    "totalMicros",
+                    "longestMicros",
+                    "droppedMicros");
 
     final String node;
     final Json span;
@@ -25,6 +38,9 @@ final class Step {
 
     int depth;
 
+    /** The line of the program that it names, or else a failed step above it on its node. */
+    String line;
+
     /** Whether it and all steps above it have failed. */
     boolean failedToTheTop;
 
@@ -38,6 +54,7 @@ final class Step {
         this.duration = Untrusted.count(span, "durationMicros");
         this.recordedStart = Untrusted.number(span, "startMicros");
         this.failedToTheTop = failed();
+        this.line = attribute("line");
     }
 
     String text(String member) {
@@ -73,6 +90,7 @@ final class Step {
         failedToTheTop = failed() && parent.failedToTheTop;
         if (node.equals(parent.node)) {
             skew = parent.skew;
+            line = line.isEmpty() && failed() ? parent.line : line;
         } else {
             alignWith(parent);
         }
@@ -89,16 +107,41 @@ final class Step {
         }
     }
 
-    /** The time in which none of its children ran. */
+    /** How often its statement ran. With several runs, it lasts from the first to the last. */
+    long runs() {
+        return Math.max(1, Untrusted.count(span.at("attributes"), "runs"));
+    }
+
+    String attribute(String name) {
+        return Untrusted.text(span.at("attributes"), name);
+    }
+
+    /** The time of the children that were not kept. */
+    long droppedMicros() {
+        return Math.min(duration, Untrusted.count(span.at("attributes"), "droppedMicros"));
+    }
+
+    boolean isRefused() {
+        return Untrusted.number(span, "status") / 100 == 4;
+    }
+
+    /** The time in which none of its children ran; of several runs, their sum. */
     long ownMicros() {
-        long own = duration;
+        if (runs() > 1) {
+            return Untrusted.count(span.at("attributes"), "totalMicros");
+        }
+        long own = duration - droppedMicros();
         long covered = start();
         for (var child : children.stream().sorted(Comparator.comparingLong(Step::start)).toList()) {
+            if (child.runs() > 1) {
+                own -= child.ownMicros();
+                continue;
+            }
             long end = Math.min(child.end(), end());
             own -= Math.max(0, end - Math.max(covered, child.start()));
             covered = Math.max(covered, end);
         }
-        return own;
+        return Math.max(0, own);
     }
 
     /** What it did, in a few words. */
@@ -129,7 +172,16 @@ final class Step {
         json.put("start", Figures.millis(start() - traceStart));
         json.put("duration", Figures.millis(duration)).put("self", Figures.millis(ownMicros()));
         var attributes = span.at("attributes");
-        var names = attributes.members().keySet().stream().filter(name -> !name.equals("sql"));
+        var names =
+                attributes.members().keySet().stream().filter(name -> !INTERPRETED.contains(name));
+        json.putAll(Untrusted.copy(attributes, "line", "invalid"));
+        if (attributes.has("wait")) {
+            json.put("kind", "wait");
+        }
+        if (runs() > 1) {
+            json.put("runs", runs())
+                    .put("longest", Figures.millis(Untrusted.count(attributes, "longestMicros")));
+        }
         json.putIfNotEmpty("statement", Untrusted.text(attributes, "sql"));
         json.put(
                 "attributes",

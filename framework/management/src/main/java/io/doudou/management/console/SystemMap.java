@@ -26,12 +26,12 @@ final class SystemMap {
         for (var service : byService(all, edges).entrySet()) {
             var id = Edges.SERVICE + service.getKey();
             var traffic = served.getOrDefault(service.getKey(), Traffic.NONE);
-            vertices.put(id, service(id, service.getValue(), traffic));
+            vertices.put(id, service(id, service.getValue(), traffic, edges));
             Edges.fromClients(id, traffic, edges).ifPresent(edges::add);
         }
         for (var edge : edges) {
-            vertices.computeIfAbsent(edge.from, SystemMap::withoutNodes);
-            vertices.computeIfAbsent(edge.to, SystemMap::withoutNodes);
+            vertices.computeIfAbsent(edge.from, id -> withoutNodes(id, edges));
+            vertices.computeIfAbsent(edge.to, id -> withoutNodes(id, edges));
         }
         return Json.object()
                 .put("vertices", List.copyOf(vertices.values()))
@@ -78,9 +78,9 @@ final class SystemMap {
         return served;
     }
 
-    private static Json service(String id, Gathered nodes, Traffic traffic) {
+    private static Json service(String id, Gathered nodes, Traffic traffic, List<Edges.Sum> edges) {
         var json = vertex(id).put("health", nodes.health());
-        if (nodes.answers().stream().anyMatch(each -> each.json().at("gateway").isTrue())) {
+        if (nodes.answers().stream().anyMatch(each -> isGateway(each, Edges.name(id)))) {
             json.put("kind", "gateway");
         }
         json.put("nodes", nodes.answers().size() + nodes.missing().size());
@@ -104,16 +104,41 @@ final class SystemMap {
                     nodes.answers().stream().anyMatch(each -> each.json().at("recording").isTrue());
             return isRecorded ? json.putAll(Figures.forUser(traffic)) : json;
         }
+        if (nodes.health().equals("down")) {
+            json.putAll(Figures.forUser(Edges.to(id, edges)));
+        }
         var isForeign =
                 nodes.missing().stream().allMatch(it -> it.reason() == Missing.Reason.FOREIGN);
         return isForeign ? json.put("foreign", true) : json;
     }
 
+    /** The other services of a gateway's process forward nothing. */
+    private static boolean isGateway(Answer node, String service) {
+        return node.json().at("gateway").isTrue()
+                && (service.equals("gateway") || !node.services().contains("gateway"));
+    }
+
     /** A topic, a database, an outside API, or a service that is called but has no node. */
-    private static Json withoutNodes(String id) {
-        return id.startsWith(Edges.SERVICE)
-                ? vertex(id).put("health", "unknown").put("nodes", 0).put("nodesUp", 0)
-                : vertex(id);
+    private static Json withoutNodes(String id, List<Edges.Sum> edges) {
+        var called = Edges.to(id, edges);
+        if (!id.startsWith(Edges.SERVICE)) {
+            var isDown =
+                    Edges.kind(id).equals("outside")
+                            && called.count() > 0
+                            && called.errors() == called.count();
+            return vertex(id).putIfNotEmpty("health", isDown ? "down" : "");
+        }
+        var json =
+                vertex(id)
+                        .put("health", healthWithoutNodes(called))
+                        .put("nodes", 0)
+                        .put("nodesUp", 0);
+        return called.count() > 0 ? json.putAll(Figures.forUser(called)) : json;
+    }
+
+    /** A service without nodes is down for as long as calls to it fail. */
+    static String healthWithoutNodes(Traffic called) {
+        return called.errors() > 0 ? "down" : "unknown";
     }
 
     private static Json.Members vertex(String id) {

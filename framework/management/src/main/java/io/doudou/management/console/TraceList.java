@@ -7,6 +7,7 @@ import io.doudou.management.recording.Recording;
 import io.doudou.management.recording.TraceQuery;
 import io.doudou.management.recording.TraceSummary;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -39,7 +40,7 @@ final class TraceList {
     private TraceList() {}
 
     /** Reads the search from a request, as the arguments of a question. */
-    static Json search(Input input) {
+    static Json search(Input input, Instant now) {
         var kind = Console.text(input, "kind");
         var view = kind.isEmpty() ? "RECENT" : kind.toUpperCase(Locale.ROOT);
         input.check("kind", view(view).isPresent(), "must be recent, slow or failed");
@@ -53,6 +54,12 @@ final class TraceList {
         search.put("service", Console.text(input, "service"));
         search.put("name", Console.text(input, "name"));
         search.putAll(edge(Console.text(input, "from"), Console.text(input, "to")));
+        search.put("node", Console.text(input, "node"));
+        var minutes = input.query("minutes").optional(Scalar.INT);
+        if (minutes != null) {
+            input.check("minutes", minutes >= 1, "must be at least 1");
+            search.put("sinceMicros", now.minusSeconds(60L * minutes).toEpochMilli() * 1000);
+        }
         input.throwIfInvalid();
         return search;
     }
@@ -84,16 +91,25 @@ final class TraceList {
                         Untrusted.name(search, "target"),
                         Untrusted.name(search, "name"),
                         Untrusted.name(search, "status"),
-                        max(search));
-        var parts = recording.search(query).stream().map(TraceList::part);
-        return Json.object().put("traces", parts.toList());
+                        max(search),
+                        Untrusted.number(search, "sinceMicros"));
+        var json =
+                Json.object()
+                        .put(
+                                "traces",
+                                recording.search(query).stream().map(TraceList::part).toList());
+        return query.view() == TraceQuery.View.FAILED
+                ? json.put(
+                        "groups",
+                        recording.failures(query).stream().map(FailureGroups::ofNode).toList())
+                : json;
     }
 
     private static int max(Json search) {
         return Math.clamp(Untrusted.number(search, "max"), 1, ROWS_MAX);
     }
 
-    private static Json part(TraceSummary part) {
+    static Json part(TraceSummary part) {
         var json = Json.object().put("traceId", part.traceId());
         json.putIfNotEmpty("requestId", part.requestId()).put("root", part.isRoot());
         json.put("kind", SpanJson.kind(part.kind())).put("service", part.service());
@@ -102,17 +118,27 @@ final class TraceList {
         if (part.status() > 0) {
             json.put("status", part.status());
         }
-        return json.put("failed", part.failed()).putIfNotEmpty("error", part.cause());
+        return json.put("failed", part.failed())
+                .putIfNotEmpty("error", part.cause())
+                .putIfNotEmpty("refusal", part.refusal());
     }
 
     static Json of(Gathered all, Json search) {
         var byTrace = new HashMap<String, List<Part>>();
-        for (var answer : all.answers()) {
+        var node = Untrusted.name(search, "node");
+        long since = Untrusted.number(search, "sinceMicros");
+        var answers =
+                all.answers().stream()
+                        .filter(each -> node.isEmpty() || each.node().equals(node))
+                        .toList();
+        for (var answer : answers) {
             for (var part : Untrusted.list(answer.content(), "traces")) {
                 byTrace.computeIfAbsent(Untrusted.name(part, "traceId"), _ -> new ArrayList<>())
                         .add(new Part(answer.node(), part));
             }
         }
+        // Older nodes do not search by time.
+        byTrace.values().removeIf(parts -> parts.stream().allMatch(part -> part.start() < since));
         var rootFirst =
                 Comparator.comparing((Part part) -> !part.json().at("root").isTrue())
                         .thenComparingLong(Part::start);
@@ -122,7 +148,10 @@ final class TraceList {
                 Comparator.comparingLong(
                         it -> isSlow ? it.getFirst().duration() : it.getFirst().start());
         var rows = byTrace.values().stream().sorted(order.reversed()).limit(max(search));
-        return Json.object().put("traces", rows.map(TraceList::row).toList());
+        var json = Json.object().put("traces", rows.map(TraceList::row).toList());
+        json.put("nodes", Json.texts(all.answers().stream().map(Answer::node).toList()));
+        var isFailed = search.at("view").text().equals(TraceQuery.View.FAILED.name());
+        return isFailed ? json.put("groups", FailureGroups.of(answers, since)) : json;
     }
 
     /** Of the parts with a failure, the one that began last is the deepest. */
@@ -150,6 +179,7 @@ final class TraceList {
                                         .put(
                                                 "errorService",
                                                 Untrusted.name(part.json(), "service")));
+        parts.forEach(part -> row.putAll(Untrusted.copy(part.json(), "refusal")));
         return row;
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +19,8 @@ final class Waterfall {
 
     /** The most spans of a trace. */
     private static final int SPANS_MAX = 5000;
+
+    private static final int OTHERS_MAX = 10;
 
     private final String traceId;
     private final Gathered all;
@@ -46,14 +49,39 @@ final class Waterfall {
         byStart.forEach(step -> place(step, byParent, placed));
     }
 
-    /** The trace that an id stands for; of several with one request id, the latest. */
+    /**
+     * The trace that an id stands for; of several with one request id, the latest that failed, or
+     * else the latest.
+     */
     static Optional<String> traceOf(String id, Gathered all) {
         return all.answers().stream()
                 .flatMap(answer -> Untrusted.list(answer.content(), "spans").stream())
                 .max(
                         Comparator.comparing((Json span) -> span.at("traceId").text().equals(id))
+                                .thenComparing(span -> span.at("failed").isTrue())
+                                .thenComparing(span -> Untrusted.number(span, "status") >= 400)
                                 .thenComparingLong(span -> Untrusted.number(span, "startMicros")))
                 .map(span -> Untrusted.name(span, "traceId"));
+    }
+
+    /** The first span of each other trace that the nodes have found for a request id. */
+    static List<Json> others(String traceId, Gathered all) {
+        var firsts = new LinkedHashMap<String, Json>();
+        all.answers().stream()
+                .flatMap(answer -> Untrusted.list(answer.content(), "spans").stream())
+                .sorted(Comparator.comparingLong(span -> Untrusted.number(span, "startMicros")))
+                .forEach(span -> firsts.putIfAbsent(Untrusted.name(span, "traceId"), span));
+        firsts.remove(traceId);
+        return firsts.sequencedValues().reversed().stream()
+                .limit(OTHERS_MAX)
+                .<Json>map(
+                        span ->
+                                Untrusted.copy(span, "traceId", "status", "failed")
+                                        .put(
+                                                "time",
+                                                Figures.time(
+                                                        Untrusted.number(span, "startMicros"))))
+                .toList();
     }
 
     private void add(Answer answer) {
@@ -97,7 +125,7 @@ final class Waterfall {
         long start = steps.stream().mapToLong(Step::start).min().orElseThrow();
         var slowest = Cause.ofTime(steps);
         var failure = Cause.ofFailure(steps);
-        var cause = failure.orElse(slowest);
+        var cause = failure.or(() -> Cause.ofRefusal(steps)).orElse(slowest);
         var spans =
                 steps.stream()
                         .map(step -> step.json(start).put("cause", step.equals(cause.step())));

@@ -27,6 +27,10 @@ final class Declarations {
 
     private static final int DECLARATIONS_MAX = 1024;
     private static final int FRAMES_MAX = 64;
+
+    /** The service that each gateway has. */
+    private static final String GATEWAY = "gateway";
+
     private static final List<String> FRAMEWORK =
             List.of("java.", "jdk.", Declarations.class.getName());
 
@@ -115,9 +119,17 @@ final class Declarations {
         return known != null ? known : programSoFar();
     }
 
+    /** The owner of the routes that no service declares, such as those that a gateway forwards. */
+    synchronized String forwarder() {
+        return services.contains(GATEWAY) ? registered(GATEWAY) : program();
+    }
+
     private synchronized String programSoFar() {
         if (!configuredName.isEmpty()) {
             return configuredName;
+        }
+        if (services.contains(GATEWAY)) {
+            return GATEWAY;
         }
         return services.size() == 1 ? services.iterator().next() : mainClass;
     }

@@ -3,8 +3,10 @@ package io.doudou.management.recording;
 import io.doudou.call.CallScope;
 import io.doudou.call.RecordedStep;
 import io.doudou.call.SpanRecorder;
+import io.doudou.fault.Answered;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Fault;
+import io.doudou.http.RequestEnd;
 import io.doudou.http.Tracing;
 import io.doudou.management.recording.Span.Kind;
 
@@ -23,13 +25,13 @@ import java.util.regex.Pattern;
 
 /**
  * A span while it runs, and its compact form afterwards. Ids become text only when they are read.
- * Thread-safe: the lock of its part guards what changes, and nothing does once it has ended.
+ * Thread-safe: the lock of its part guards what changes, and nothing does once the part has ended.
  */
 final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
 
     static final int LOG_CHARS_MAX = 1000;
 
-    private static final int OWN_BYTES = 144;
+    private static final int OWN_BYTES = 160;
     private static final int LOG_BYTES = 64;
     private static final int SITE_BYTES = 64 + 4 * (48 + 2 * Texts.NAME_CHARS_MAX);
 
@@ -48,13 +50,17 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
     final Site site;
     final long id;
     final long parentId;
-    final long startNanos;
 
     // Set before other threads see the span.
+    long startNanos;
     String node = "";
     int attempt;
+    boolean needsScope = true;
 
-    /** The SQL of a statement, or the queue of a delivery. */
+    /** Whether it is the wait for a connection, which the traffic counts only if it fails. */
+    boolean isWait;
+
+    /** The SQL of a statement, the queue of a delivery, or the invalid fields of a request. */
     String detail = "";
 
     /** The trace id of the export, if it is another one. */
@@ -64,6 +70,7 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
     @Nullable LiveSpan earlier;
 
     // Dropped at the end, so that an ended span holds nothing of unknown size.
+    @Nullable RequestEnd request;
     private @Nullable LiveSpan parent;
     private Tracing.@Nullable Span exported;
     private @Nullable Throwable thrown;
@@ -78,6 +85,8 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
     private String faultCode = "";
     private Span.@Nullable Failure failure;
     private @Nullable List<Line> lines;
+    private @Nullable Repeats repeats;
+    private long droppedNanos;
     private int droppedSpans;
     private int droppedLines;
 
@@ -100,6 +109,7 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
         this.id = id;
         this.parentId = parentId;
         this.parent = parent;
+        this.request = parent == null ? null : parent.request;
         this.exported = exported;
         this.startNanos = recorder.nanos();
     }
@@ -107,13 +117,17 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
     @Override
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
         var outer = exported;
-        if (outer == null && !node.isEmpty()) {
-            // A call to a node names its span in a header, and a scope would cost stack frames.
+        if (!needsScope) {
             return work.call();
         }
         return outer == null
                 ? in(CallScope.current()).<R, X>call(work)
                 : outer.<R, X>call(() -> in(CallScope.current()).<R, X>call(work));
+    }
+
+    @Override
+    public boolean needsScope() {
+        return needsScope;
     }
 
     @Override
@@ -171,13 +185,14 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
         }
     }
 
-    private static String text(Supplier<String> message, @Nullable Throwable cause) {
+    private String text(Supplier<String> message, @Nullable Throwable cause) {
         try {
             if (cause == null) {
                 return Texts.message(message.get(), LOG_CHARS_MAX);
             }
-            var failure = Failures.of(cause, false);
-            var start = Texts.message(Failures.without(cause, message.get()), LOG_CHARS_MAX);
+            var failure = recorder.failures().of(cause, false);
+            var start =
+                    Texts.message(recorder.failures().without(cause, message.get()), LOG_CHARS_MAX);
             return start + "\n" + failure.type() + ": " + failure.message();
         } catch (RuntimeException broken) {
             return "(the message cannot be formatted)";
@@ -210,19 +225,41 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
         durationNanos = now - startNanos;
         latencyNanos = status == 0 ? durationNanos : latencyNanos;
         isFailed = status >= 500;
-        if (thrown != null) {
+        if (isAbandoned()) {
+            status = RequestEnd.CLIENT_GONE;
+            faultCode = "client.gone";
+            isFailed = false;
+        } else if (thrown != null) {
             describe(thrown);
         }
         thrown = null;
         exported = null;
+        request = null;
+    }
+
+    /** Whether it was cancelled before its response, because the client of the request had left. */
+    private boolean isAbandoned() {
+        if (request == null || !request.isClientGone() || isThrownAfterResponse) {
+            return false;
+        }
+        if (thrown == null) {
+            // A call within the process gets the cancellation as a response.
+            return status == 504 && site.key().kind() == Kind.CALL && node.isEmpty();
+        }
+        // Each driver has its own exception for an interrupt.
+        return request.isCausedByClient(thrown)
+                || (site.key().kind() == Kind.STATEMENT && Thread.currentThread().isInterrupted());
     }
 
     private void describe(Throwable cause) {
         var kind = site.key().kind();
         var isCall = kind == Kind.CALL;
+        if (cause instanceof Answered answered && kind == Kind.REQUEST) {
+            describeFault(answered.fault());
+        }
         if (cause instanceof Fault fault) {
-            faultCode = Texts.name(fault.code());
-            if (isCall) {
+            describeFault(fault);
+            if (isCall || (isThrownAfterResponse && fault.status() < 500)) {
                 // Its detail is the body of a response.
                 isFailed |= fault.status() >= 500;
                 return;
@@ -236,7 +273,18 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
         // The status tells whether the exception of a handler was a refusal.
         isFailed |= kind != Kind.REQUEST || isThrownAfterResponse || status == 0;
         if (isFailed) {
-            failure = Failures.of(cause, !isCall && kind != Kind.STATEMENT);
+            failure = recorder.failures().of(cause, !isCall && kind != Kind.STATEMENT);
+        }
+    }
+
+    private void describeFault(Fault fault) {
+        faultCode = Texts.name(fault.code());
+        if (isThrownAfterResponse && status / 100 == 2) {
+            // Streams and gRPC begin with 200, and tell their result at the end.
+            status = fault.status();
+        }
+        if (site.key().kind() == Kind.REQUEST && fault.status() < 500) {
+            detail = Refusals.problems(fault);
         }
     }
 
@@ -254,14 +302,43 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
             own.end(this, bytes() + part.bytes(), recorder.store());
             return own;
         }
+        var same = isRepeatable() ? part.repeatedBy(this) : null;
+        if (same != null && same.absorb(this)) {
+            return null;
+        }
         var isNotable = isFailed || hasChildren || lines != null || durationNanos >= NOTABLE_NANOS;
         if (part.reserve(bytes(), isNotable, recorder.store())) {
             part.add(this);
             above.hasChildren = true;
         } else {
             above.droppedSpans += 1 + droppedSpans;
+            above.droppedNanos += durationNanos;
         }
         return null;
+    }
+
+    private boolean isRepeatable() {
+        return site.key().kind() == Kind.STATEMENT && !isFailed && status == 0;
+    }
+
+    boolean isRepeatedBy(LiveSpan next) {
+        return parentId == next.parentId
+                && isRepeatable()
+                && detail.equals(next.detail)
+                && site.key().equals(next.site.key());
+    }
+
+    /** Counts another run, and lasts until its end; false if there is no room for that. */
+    private boolean absorb(LiveSpan next) {
+        if (repeats == null) {
+            if (!part.reserve(Repeats.BYTES, true, recorder.store())) {
+                return false;
+            }
+            repeats = new Repeats(durationNanos);
+        }
+        repeats.add(next.durationNanos, recorder.program());
+        durationNanos = Math.max(durationNanos, next.startNanos + next.durationNanos - startNanos);
+        return true;
     }
 
     /** Its memory without the log lines, which have taken theirs. */
@@ -271,7 +348,8 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
             texts +=
                     Texts.bytes(failure.type())
                             + Texts.bytes(failure.message())
-                            + Texts.bytes(failure.stackTrace());
+                            + Texts.bytes(failure.stackTrace())
+                            + Texts.bytes(failure.line());
         }
         return OWN_BYTES + texts + (site.isShared() ? 0 : SITE_BYTES);
     }
@@ -299,6 +377,11 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
         return faultCode;
     }
 
+    /** The line of the program at which it failed; may be empty. */
+    String line() {
+        return failure == null ? "" : failure.line();
+    }
+
     Optional<Span.Failure> failure() {
         return Optional.ofNullable(failure);
     }
@@ -307,7 +390,7 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
     long outcomeHash() {
         // Not by fault code or the names beyond the table of sites, of which there may be any
         // number.
-        int type = failure == null ? 0 : failure.type().hashCode();
+        int type = failure == null ? 0 : failure.type().hashCode() + failure.line().hashCode();
         return ((long) System.identityHashCode(site.meter()) << 32) + 31L * type + status;
     }
 
@@ -344,7 +427,20 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
 
     private Map<String, String> attributes() {
         var attributes = new TreeMap<String, String>();
-        attributes.put(site.key().kind() == Kind.STATEMENT ? "sql" : "queue", detail);
+        var detailName =
+                switch (site.key().kind()) {
+                    case STATEMENT -> "sql";
+                    case REQUEST -> "invalid";
+                    case CALL, PUBLICATION, DELIVERY, JOB -> "queue";
+                };
+        attributes.put(detailName, detail);
+        attributes.put("line", line());
+        attributes.put("wait", isWait ? "true" : "");
+        attributes.put(
+                "droppedMicros", droppedNanos == 0 ? "" : Long.toString(droppedNanos / 1000));
+        if (repeats != null) {
+            attributes.putAll(repeats.attributes());
+        }
         attributes.put("node", Texts.origin(node));
         attributes.put("attempt", attempt > 1 ? Integer.toString(attempt) : "");
         attributes.put("outside", site.isOutside() ? "true" : "");

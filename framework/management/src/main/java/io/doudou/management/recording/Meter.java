@@ -11,11 +11,13 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
 
 /**
  * Counts the operations of about the last minute, with their durations. Its slots follow the time
- * of day, so that a caller and the node that it calls count the same operations. Lock-free.
+ * of day, so that a caller and the node that it calls count the same operations. Takes a lock only
+ * when it reuses a slot, whose counts go to the history.
  */
 final class Meter {
 
-    private static final long SLOT_NANOS = Duration.ofSeconds(15).toNanos();
+    private static final int SLOT_SECONDS = 15;
+    private static final long SLOT_NANOS = Duration.ofSeconds(SLOT_SECONDS).toNanos();
 
     /** Four whole slots, and the one that is being filled. */
     private static final int SLOTS = 5;
@@ -28,9 +30,19 @@ final class Meter {
     /** How much of its first slot had passed when the recording began. */
     private final long phaseNanos;
 
+    private final long firstSecond;
+    private final @Nullable History history;
+
     private record Slot(long number, AtomicIntegerArray counts) {}
 
     Meter(Instant recordingStart) {
+        this(recordingStart, null);
+    }
+
+    Meter(Instant recordingStart, @Nullable History history) {
+        this.history = history;
+        this.firstSecond =
+                Math.floorDiv(recordingStart.getEpochSecond(), SLOT_SECONDS) * SLOT_SECONDS;
         this.phaseNanos = Math.floorMod(Recorder.micros(recordingStart), SLOT_NANOS / 1000) * 1000;
     }
 
@@ -55,7 +67,29 @@ final class Meter {
         }
         var fresh = new Slot(number, new AtomicIntegerArray(ERRORS + 1));
         var winner = slots.compareAndExchange(index, present, fresh);
+        if (winner == present && present != null && history != null) {
+            add(present, history);
+        }
         return winner == null || winner == present ? fresh : winner;
+    }
+
+    /** Adds the operations that its own history has not got yet. */
+    void addLatestTo(History copy) {
+        for (int i = 0; i < SLOTS; i++) {
+            var slot = slots.get(i);
+            if (slot != null) {
+                add(slot, copy);
+            }
+        }
+    }
+
+    private void add(Slot slot, History target) {
+        var buckets = new TreeMap<Integer, Long>();
+        addBuckets(slot, buckets);
+        long count = buckets.values().stream().mapToLong(Long::longValue).sum();
+        target.add(
+                firstSecond + slot.number() * SLOT_SECONDS,
+                new Traffic(count, slot.counts().get(ERRORS), 0, buckets));
     }
 
     Traffic traffic(long nowNanos) {

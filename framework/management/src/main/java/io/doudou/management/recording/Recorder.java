@@ -7,6 +7,7 @@ import io.doudou.call.RecordedStep;
 import io.doudou.call.SpanRecorder;
 import io.doudou.http.FieldList;
 import io.doudou.http.NodeRecorder;
+import io.doudou.http.RequestEnd;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.Tracing;
@@ -14,12 +15,14 @@ import io.doudou.job.Job;
 import io.doudou.management.recording.Span.Kind;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
+import io.doudou.registry.Service;
 import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,6 +30,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 /**
@@ -40,12 +44,21 @@ public final class Recorder implements NodeRecorder {
     /** The health and reflection services of gRPC. */
     private static final String PROBES = "grpc.";
 
+    /** A shorter wait for a connection makes no span. */
+    private static final long WAIT_NANOS_MIN = Duration.ofMillis(5).toNanos();
+
+    private static final List<String> VERBS =
+            List.of("GET", "HEAD", "POST", "PUT", "PATCH", "DELETE", "OPTIONS");
+
     private final Ticker ticker;
     private final long originNanos;
     private final Sites sites;
     private final SpanIds spanIds;
     private final SpanStore store = new SpanStore();
     private final Declarations declarations = new Declarations();
+    private final ProgramCode program = new ProgramCode();
+    private final Failures failures = new Failures(program);
+    private final NodeChanges changes = new NodeChanges();
     private final LongAdder inFlight = new LongAdder();
     private final List<RecordedJob> jobs = new CopyOnWriteArrayList<>();
 
@@ -55,6 +68,7 @@ public final class Recorder implements NodeRecorder {
 
     /** Begins a recording. */
     public Recorder(Settings settings, Ticker ticker, RandomGenerator random) {
+        program.addCaller();
         this.ticker = ticker;
         this.spanIds = new SpanIds(random);
         this.originNanos = ticker.nanos();
@@ -75,6 +89,7 @@ public final class Recorder implements NodeRecorder {
 
     @Override
     public void noteService(String name) {
+        program.addCaller();
         declarations.addService(name);
     }
 
@@ -94,6 +109,11 @@ public final class Recorder implements NodeRecorder {
     }
 
     @Override
+    public void noteNodes(List<Service> before, List<Service> now, Registry registry) {
+        changes.note(before, now, registry, micros(ticker.now()));
+    }
+
+    @Override
     public Job recorded(Job job) {
         var recorded = new RecordedJob(job, declarations.owner(), this);
         jobs.add(recorded);
@@ -102,6 +122,7 @@ public final class Recorder implements NodeRecorder {
 
     @Override
     public void start(List<Routes> services, String name) {
+        services.forEach(each -> program.add(each.contract().getName()));
         declarations.start(name);
         served = new ServedRoutes(services, declarations::registered);
     }
@@ -118,10 +139,31 @@ public final class Recorder implements NodeRecorder {
         if (known.isEmpty() && route.name().startsWith(PROBES)) {
             return this::exportOnly;
         }
-        var site =
-                known.map(sites::always)
-                        .orElseGet(() -> sites.of(ServedRoutes.key(declarations.program(), route)));
-        return requests(site);
+        if (known.isPresent()) {
+            return requests(sites.always(known.get()));
+        }
+        var key = ServedRoutes.key(declarations.forwarder(), route);
+        return route.method().equals("*") ? requestsByVerb(key) : requests(sites.of(key));
+    }
+
+    /** The route of a gateway's prefix takes every verb, and a client may invent some. */
+    private Tracing requestsByVerb(Site.Key any) {
+        var byVerb = new HashMap<String, Site.Key>();
+        for (var verb : VERBS) {
+            byVerb.put(
+                    verb,
+                    new Site.Key(
+                            any.kind(),
+                            any.service(),
+                            any.name(),
+                            "",
+                            verb + any.route().substring(1)));
+        }
+        return work ->
+                work instanceof Served asked
+                        ? beginRequest(
+                                sites.of(byVerb.getOrDefault(asked.request().method(), any)), asked)
+                        : begin(work);
     }
 
     private Tracing requests(Site site) {
@@ -165,15 +207,29 @@ public final class Recorder implements NodeRecorder {
         if (header != null && !header.rest().isEmpty()) {
             KeepRequests.parse(header.rest()).forEach(store::keep);
         }
-        return span(site, scope, parent, header, export(work));
+        var exported = export(work);
+        var span = span(site, scope, parent, header, exported);
+        if (parent == null) {
+            span.request = RequestEnd.of(work.request());
+            span.needsScope = exported != null || !span.adopt(scope);
+        }
+        return span;
     }
 
     private LiveSpan beginCall(Asked work) {
         var attempt = work.attempt();
         var scope = CallScope.current();
         var parent = current(scope);
-        var site = sites.of(Kind.CALL, service(parent), attempt.method(), attempt.service());
-        var span = span(site, scope, parent, null, export(work));
+        var site =
+                sites.ofCall(
+                        service(parent),
+                        attempt.method(),
+                        attempt.service(),
+                        attempt.node().address());
+        var exported = export(work);
+        var span = span(site, scope, parent, null, exported);
+        // A call to a node names its span in a header.
+        span.needsScope = exported != null;
         span.node = attempt.node().address();
         span.attempt = attempt.number();
         attempt.header(RecordedStep.HEADER, span.header(store.takeKeepRequests(span.node)));
@@ -291,13 +347,18 @@ public final class Recorder implements NodeRecorder {
 
     void count(LiveSpan span, long nowNanos) {
         var site = span.site;
-        site.meter().count(nowNanos, span.latencyNanos(), span.isFailed());
+        if (!span.isWait || span.isFailed()) {
+            site.meter().count(nowNanos, span.latencyNanos(), span.isFailed());
+        }
         if (site.key().kind() == Kind.REQUEST) {
             inFlight.decrement();
         }
         var totals = site.totals();
         if (totals != null) {
-            totals.count(span.status(), span.latencyNanos());
+            // A response that broke off is no success.
+            totals.count(
+                    span.isFailed() && span.status() < 400 ? 0 : span.status(),
+                    span.latencyNanos());
         }
     }
 
@@ -317,6 +378,18 @@ public final class Recorder implements NodeRecorder {
 
     SpanStore store() {
         return store;
+    }
+
+    ProgramCode program() {
+        return program;
+    }
+
+    Failures failures() {
+        return failures;
+    }
+
+    NodeChanges changes() {
+        return changes;
     }
 
     Sites sites() {
@@ -352,6 +425,38 @@ public final class Recorder implements NodeRecorder {
         public SpanRecorder of(String name) {
             declarations.add(Kind.STATEMENT, declarations.owner(), name);
             return new Statements(Texts.name(name));
+        }
+
+        @Override
+        public <C> C connect(Supplier<C> pool) {
+            long start = nanos();
+            try {
+                var connection = pool.get();
+                if (nanos() - start >= WAIT_NANOS_MIN) {
+                    recordWait(start, null);
+                }
+                return connection;
+            } catch (RuntimeException failure) {
+                recordWait(start, failure);
+                throw failure;
+            }
+        }
+
+        private void recordWait(long startNanos, @Nullable Throwable failure) {
+            var scope = CallScope.current();
+            var parent = current(scope);
+            if (parent == null) {
+                return;
+            }
+            var site =
+                    sites.of(Kind.STATEMENT, service(parent), "waiting for a connection", database);
+            try (var span = span(site, scope, parent, null, null)) {
+                span.startNanos = startNanos;
+                span.isWait = true;
+                if (failure != null) {
+                    span.failed(failure);
+                }
+            }
         }
 
         @Override

@@ -71,6 +71,34 @@ public final class Recording {
                 .toList();
     }
 
+    /** The kinds of failures that a search finds, with their counts. */
+    public List<FailureGroup> failures(TraceQuery query) {
+        return recorder.map(
+                        on ->
+                                new TraceSearch(query, on.originMicros())
+                                        .groups(on.store(), on.nanos()))
+                .orElse(List.of());
+    }
+
+    /**
+     * The requests of a service, or the calls to it, by the first second of each step of {@link
+     * History}.
+     */
+    public Map<Long, Traffic> history(Span.Kind kind, String service) {
+        return recorder.<Map<Long, Traffic>>map(on -> on.sites().history(kind, service, on.nanos()))
+                .orElse(Map.of());
+    }
+
+    /** The nodes of a service that have come or gone since this one first called it. */
+    public List<NodeChange> changes(String service) {
+        return recorder.map(on -> on.changes().of(service)).orElse(List.of());
+    }
+
+    /** When the application was created, since 1970; 0 if nothing is recorded. */
+    public long startMicros() {
+        return recorder.map(Recorder::originMicros).orElse(0L);
+    }
+
     /** The edges that begin at this node's services, and those of their subscriptions. */
     public List<Edge> edges() {
         return recorder.map(Edges::of).orElse(List.of());

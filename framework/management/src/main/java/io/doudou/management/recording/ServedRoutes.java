@@ -16,7 +16,7 @@ import java.util.function.Function;
 /** The routes of the program's services, under the names of their sites. Immutable. */
 final class ServedRoutes {
 
-    private static final String NO_ROUTE = "(no route)";
+    static final String NO_ROUTE = "(no route)";
 
     private final Map<String, Set<Site.Key>> byService = new LinkedHashMap<>();
     private final Map<String, String> registeredNames = new HashMap<>();

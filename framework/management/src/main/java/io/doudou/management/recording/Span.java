@@ -51,8 +51,12 @@ public record Span(
         STATEMENT
     }
 
-    /** An exception; a fault has no stack trace. */
-    public record Failure(String type, String message, String stackTrace) {}
+    /**
+     * An exception; a fault has no stack trace.
+     *
+     * @param line the innermost line of the program, as in a stack trace
+     */
+    public record Failure(String type, String message, String stackTrace, String line) {}
 
     /**
      * A log line.

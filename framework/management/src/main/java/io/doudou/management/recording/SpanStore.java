@@ -30,7 +30,7 @@ final class SpanStore {
 
     private static final int COUNT_BITS = 4;
     private static final int FLOOD_SLOTS = 256;
-    private static final long MIXER = 0x9e3779b97f4a7c15L;
+    static final long MIXER = 0x9e3779b97f4a7c15L;
 
     private final RecentParts[] recent = {
         new RecentParts(1024, 1 << 10),
@@ -44,6 +44,7 @@ final class SpanStore {
     private final KeptParts related = new KeptParts(1 << 20, 4 * GROUP_PARTS_MAX);
     private final KeptParts viewed = new KeptParts(1 << 20, Integer.MAX_VALUE);
 
+    private final FailureCounts failures = new FailureCounts();
     private final KeepRequests keepRequests = new KeepRequests();
     private final AtomicLongArray floods = new AtomicLongArray(FLOOD_SLOTS);
     private final AtomicInteger runningBytes = new AtomicInteger();
@@ -73,6 +74,9 @@ final class SpanStore {
         var isSlow = first.latencyNanos() >= SLOW_NANOS;
         if (cause == null && !isSlow && first.status() < 400) {
             return;
+        }
+        if (cause != null) {
+            failures.add(part, nowNanos);
         }
         long group = group(first, cause);
         if (!isFlood(group, nowNanos) && notable.add(group, part) && (cause != null || isSlow)) {
@@ -146,5 +150,9 @@ final class SpanStore {
         related.all(all);
         viewed.all(all);
         return all;
+    }
+
+    FailureCounts failures() {
+        return failures;
     }
 }

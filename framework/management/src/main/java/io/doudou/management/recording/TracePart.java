@@ -73,6 +73,16 @@ final class TracePart {
         latest = span;
     }
 
+    /** The ended span that this one repeats; null if there is none. */
+    synchronized @Nullable LiveSpan repeatedBy(LiveSpan next) {
+        for (var span = latest; span != null; span = span.earlier) {
+            if (span.isRepeatedBy(next)) {
+                return span;
+            }
+        }
+        return null;
+    }
+
     /** Adds the first span, which ends the part. */
     synchronized void end(LiveSpan first, int more, SpanStore store) {
         first.earlier = latest;

@@ -9,6 +9,7 @@ package io.doudou.management.recording;
  * @param name the whole name of a method, topic or job
  * @param status {@code 404} or {@code 5xx}
  * @param limit the most results
+ * @param sinceMicros the earliest start, since 1970
  */
 public record TraceQuery(
         View view,
@@ -17,7 +18,20 @@ public record TraceQuery(
         String target,
         String name,
         String status,
-        int limit) {
+        int limit,
+        long sinceMicros) {
+
+    /** A search at any time. */
+    public TraceQuery(
+            View view,
+            String text,
+            String service,
+            String target,
+            String name,
+            String status,
+            int limit) {
+        this(view, text, service, target, name, status, limit, Long.MIN_VALUE);
+    }
 
     /** Which traces are listed, and in which order. */
     public enum View {

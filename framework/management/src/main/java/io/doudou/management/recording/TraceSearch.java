@@ -5,26 +5,67 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /** Finds the traces that match a query. */
 record TraceSearch(TraceQuery query, long originMicros) {
 
     List<TraceSummary> in(Collection<TracePart> parts) {
-        var text = query.text().strip().toLowerCase(Locale.ROOT);
         var byTrace = new HashMap<String, TracePart>();
-        for (var part : parts) {
-            var hasId = text.isEmpty() || hasId(part, query.text().strip());
-            if (part.spans().stream()
-                    .anyMatch(span -> matches(span) && (hasId || mentions(span, text)))) {
-                byTrace.merge(part.traceId(), part, this::preferred);
-            }
-        }
+        matching(parts).forEach(part -> byTrace.merge(part.traceId(), part, this::preferred));
         return byTrace.values().stream()
                 .sorted(Comparator.comparingLong(this::rank).reversed())
                 .limit(Math.max(0, query.limit()))
                 .map(this::summary)
                 .toList();
+    }
+
+    /** The kinds of failures among the matching parts, the most frequent first. */
+    List<FailureGroup> groups(SpanStore store, long nowNanos) {
+        var latest = new HashMap<Long, TracePart>();
+        matching(store.all())
+                .filter(part -> part.cause() != null)
+                .sorted(Comparator.comparingLong(part -> part.first().startNanos))
+                .forEach(part -> latest.put(FailureCounts.kind(part), part));
+        long sinceNanos = (Math.max(originMicros, query.sinceMicros()) - originMicros) * 1000;
+        return latest.values().stream()
+                .map(part -> group(part, store.failures().like(part, sinceNanos, nowNanos)))
+                .filter(group -> group.count() > 0)
+                .sorted(Comparator.comparingLong(FailureGroup::count).reversed())
+                .limit(Math.max(0, query.limit()))
+                .toList();
+    }
+
+    private FailureGroup group(TracePart part, FailureCounts.Count count) {
+        var cause = Objects.requireNonNull(part.cause());
+        var key = cause.site.key();
+        var type = cause.failure().map(Span.Failure::type).orElse("" + cause.status());
+        var isPassedOn = key.kind() == Span.Kind.CALL && cause.status() >= 500;
+        var line = cause.line().isEmpty() ? part.first().line() : cause.line();
+        return new FailureGroup(
+                summary(part),
+                String.join(" ", type, key.name(), key.target()),
+                line,
+                isPassedOn ? key.target() : "",
+                count.failures(),
+                originMicros + count.firstNanos() / 1000);
+    }
+
+    private Stream<TracePart> matching(Collection<TracePart> parts) {
+        var text = query.text().strip().toLowerCase(Locale.ROOT);
+        return parts.stream()
+                .filter(
+                        part ->
+                                originMicros + part.first().startNanos / 1000
+                                        >= query.sinceMicros())
+                .filter(part -> matches(part, text));
+    }
+
+    private boolean matches(TracePart part, String text) {
+        var hasId = text.isEmpty() || hasId(part, query.text().strip());
+        return part.spans().stream()
+                .anyMatch(span -> matches(span) && (hasId || mentions(span, text)));
     }
 
     /** Whether this is the request id of a part, its trace id, or that of its export. */
@@ -93,7 +134,15 @@ record TraceSearch(TraceQuery query, long originMicros) {
                 first.status(),
                 first.isFailed(),
                 part.spans().size(),
-                cause == null ? "" : describe(cause));
+                cause == null ? "" : describe(cause),
+                refusal(first));
+    }
+
+    private static String refusal(LiveSpan first) {
+        if (first.status() / 100 != 4) {
+            return "";
+        }
+        return first.detail.isEmpty() ? first.faultCode() : first.detail;
     }
 
     private static String describe(LiveSpan cause) {

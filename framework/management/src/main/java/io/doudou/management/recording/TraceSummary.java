@@ -8,6 +8,7 @@ package io.doudou.management.recording;
  * @param failed whether the first span failed
  * @param spans how many spans this part has
  * @param cause the type and message of the innermost failure in this part; empty without one
+ * @param refusal the invalid fields or the fault code of a 4xx; else empty
  */
 public record TraceSummary(
         String traceId,
@@ -22,4 +23,5 @@ public record TraceSummary(
         int status,
         boolean failed,
         int spans,
-        String cause) {}
+        String cause,
+        String refusal) {}

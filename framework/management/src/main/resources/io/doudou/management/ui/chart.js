@@ -1,15 +1,19 @@
 // A small chart of one figure over time, with uPlot.
 
-const HEIGHT = 84;
-const SPAN_MIN_SECONDS = 10;
+const HEIGHT = 120;
+const SPAN_MIN_SECONDS = 300;
 
 const charts = new WeakMap();
 
-/** Draws into an element with `data-kept`, in that element's text colour. */
-export function drawChart(element, samples, field, format) {
-  const data = [samples.map(({ at }) => at), samples.map((sample) => sample[field] ?? (field === "p99" ? null : 0))];
+/** Draws into an element with `data-kept`, in that element's text colour, with a line at each event. */
+export function drawChart(element, { samples, events, at }, field, format) {
+  const now = Date.parse(at) / 1000;
+  const marks = events.map((event) => ({ ...event, at: Date.parse(event.time) / 1000 }));
+  const first = Math.min(now - SPAN_MIN_SECONDS, ...[...marks, ...samples.filter(({ calls }) => calls > 0)].map((each) => each.at - 60));
+  const shown = [...samples.filter((sample) => sample.at >= first), { ...samples.at(-1), at: now }];
+  const data = [shown.map((sample) => sample.at), shown.map((sample) => sample[field] ?? (field === "p99" ? null : 0))];
   if (!charts.has(element)) charts.set(element, create(element, format));
-  charts.get(element).setData(data);
+  Object.assign(charts.get(element), { marks }).setData(data);
 }
 
 function create(element, format) {
@@ -24,21 +28,38 @@ function options(element, format) {
   return {
     width: element.clientWidth,
     height: HEIGHT,
-    padding: [8, 0, 8, 0],
+    padding: [8, 14, 0, 0],
     legend: { show: false },
     cursor: { show: false },
     scales: {
-      x: { range: (_, first, last) => [Math.min(first, last - SPAN_MIN_SECONDS), last] },
       y: { range: (_, least, most) => [0, most > 0 ? most * 1.2 : 1] },
     },
-    axes: [{ show: false }, {
+    hooks: { draw: [(chart) => drawMarks(chart, style)] },
+    axes: [{
+      size: 22, space: 64, gap: 4, font: `11px ${style.fontFamily}`, ticks: { show: false }, grid: { show: false },
+      stroke: () => style.caretColor, incrs: [60, 120, 300, 600, 900, 1800, 3600],
+      values: (_, values) => values.map((at) => new Date(at * 1000).toLocaleTimeString("sv", { timeStyle: "short" })),
+    }, {
       size: 52, space: 24, gap: 4, font: `11px ${style.fontFamily}`, ticks: { show: false },
       stroke: () => style.caretColor, grid: { stroke: () => style.borderTopColor, width: 1 },
       values: (_, values) => values.map(format),
     }],
     series: [{}, {
       width: 2, stroke: () => style.color, fill: () => `color-mix(in srgb, ${style.color} 14%, transparent)`,
-      points: { show: ({ data }) => data[0].length === 1 },
+      paths: uPlot.paths.stepped({ align: 1 }), points: { show: false },
     }],
   };
+}
+
+/** A solid line for a new version, and a dashed one for a node that came or went. */
+function drawMarks({ ctx, bbox, marks = [], valToPos }, style) {
+  ctx.save();
+  ctx.strokeStyle = style.caretColor;
+  for (const { at, newVersion } of marks) {
+    const x = valToPos(at, "x", true);
+    ctx.lineWidth = (newVersion ? 2 : 1) * devicePixelRatio;
+    ctx.setLineDash(newVersion ? [] : [3, 3]);
+    ctx.stroke(new Path2D(`M${x} ${bbox.top}v${bbox.height}`));
+  }
+  ctx.restore();
 }

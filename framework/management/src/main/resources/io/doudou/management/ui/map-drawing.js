@@ -5,7 +5,7 @@ import { icon } from "./icons.js";
 import { edgeId } from "./map-layout.js";
 import { toneOf } from "./parts.js";
 import { hrefWith } from "./router.js";
-import { isService, kindOf, nodesOf, vertexOf } from "./system.js";
+import { isService, kindOf, nodesOf, shortName, vertexOf } from "./system.js";
 import { figures, hasErrors, hasTraffic, trafficInWords } from "./traffic.js";
 
 /** `chosen` has the id of a `vertex`, or `from` and `to` of an edge, or neither. */
@@ -57,20 +57,15 @@ function card(vertex, box, chosen) {
   const state = isService(vertex) ? `, ${vertex.health}, ${nodesOf(vertex)}, ${trafficInWords(vertex)}` : "";
   const words = `${vertex.name}: ${kindOf(vertex)}${state}`;
   const attributes = link({ vertex: vertex.id }, box, words, vertex.id === chosen.vertex);
-  return h("a", { ...attributes, key: vertex.id, class: ["vertex", vertex.kind, isService(vertex) && toneOf(vertex.health)] },
+  return h("a", { ...attributes, key: vertex.id, class: ["vertex", vertex.kind, vertex.health && toneOf(vertex.health)] },
     h("span", { class: "title" }, kindIcon(vertex),
       h("span", { class: "names" }, h("b", null, shortName(vertex)), h("small", null, subtitle(vertex))),
-      isService(vertex) && h("span", { class: toneOf(vertex.health) }, icon(toneOf(vertex.health)))),
+      vertex.health && h("span", { class: toneOf(vertex.health) }, icon(toneOf(vertex.health)))),
     isService(vertex) && served(vertex));
 }
 
 export function kindIcon({ kind }) {
   return h("span", { class: ["kind", kind] }, icon(kind));
-}
-
-/** The addresses of databases begin alike, and differ at their end. */
-function shortName({ kind, name }) {
-  return kind === "database" ? name.replace(/^([a-z]\w*:)+\/*/, "").split(/[/\\]/).slice(-3).join("/") || name : name;
 }
 
 function subtitle(vertex) {

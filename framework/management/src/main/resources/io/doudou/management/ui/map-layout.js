@@ -2,14 +2,18 @@
 // exist and on the frame, never on their figures, so the map stands still while those change.
 
 import { fittingScale } from "./pan-zoom.js";
-import { isService } from "./system.js";
+import { isService, shortName } from "./system.js";
 
 const SERVICE = { width: 196, height: 88 };
 const RESOURCE = { width: 196, height: 48 };
 const CLIENTS = { width: 112, height: 40 };
 const LABEL = { width: 116, height: 36 };
 const GAP = 28;
-const CELL = { width: SERVICE.width + GAP, height: SERVICE.height + GAP };
+const WIDTH_MAX = 380;
+
+/** What a box needs beside its name, for icons and padding. */
+const MARGINS = 90;
+const ruler = document.createElement("canvas").getContext("2d");
 
 let last = {};
 
@@ -40,27 +44,29 @@ function placeAll({ vertices, edges }, direction) {
     ? place({ vertices: linked, edges }, direction)
     : { width: -GAP, height: -GAP, boxes: new Map(), lines: new Map() };
   if (single.length === 0) return [drawing];
+  const cell = cellOf(single);
   const fitting = (length, step) => Math.max(Math.floor(length / step), Math.ceil(Math.sqrt(single.length)));
-  const columns = Math.ceil(single.length / fitting(drawing.height, CELL.height));
+  const columns = Math.ceil(single.length / fitting(drawing.height, cell.height));
   // The buttons of the map are at the top.
-  const top = Math.max(0, drawing.height + GAP - Math.ceil(single.length / columns) * CELL.height);
+  const top = Math.max(0, drawing.height + GAP - Math.ceil(single.length / columns) * cell.height);
   return [
-    withGrid(drawing, single, Math.min(single.length, fitting(drawing.width, CELL.width)), { left: 0, top: drawing.height + GAP }),
+    withGrid(drawing, single, Math.min(single.length, fitting(drawing.width, cell.width)), { left: 0, top: drawing.height + GAP }),
     withGrid(drawing, single, columns, { left: drawing.width + GAP, top }),
   ];
 }
 
 function withGrid(drawing, vertices, columns, { left, top }) {
+  const cell = cellOf(vertices);
   const boxes = vertices.map((vertex, at) => [vertex.id, {
     ...sizeOf(vertex),
-    x: left + (at % columns) * CELL.width + SERVICE.width / 2,
-    y: top + Math.floor(at / columns) * CELL.height + SERVICE.height / 2,
+    x: left + (at % columns) * cell.width + (cell.width - GAP) / 2,
+    y: top + Math.floor(at / columns) * cell.height + SERVICE.height / 2,
   }]);
   return {
     ...drawing,
     boxes: new Map([...drawing.boxes, ...boxes]),
-    width: Math.max(drawing.width, left + columns * CELL.width - GAP),
-    height: Math.max(drawing.height, top + Math.ceil(vertices.length / columns) * CELL.height - GAP),
+    width: Math.max(drawing.width, left + columns * cell.width - GAP),
+    height: Math.max(drawing.height, top + Math.ceil(vertices.length / columns) * cell.height - GAP),
   };
 }
 
@@ -79,7 +85,14 @@ function place({ vertices, edges }, rankdir) {
 }
 
 function sizeOf(vertex) {
-  return isService(vertex) ? SERVICE : vertex.kind === "clients" ? CLIENTS : RESOURCE;
+  if (vertex.kind === "clients") return CLIENTS;
+  const { width, height } = isService(vertex) ? SERVICE : RESOURCE;
+  ruler.font = `600 14px ${getComputedStyle(document.body).fontFamily}`;
+  return { width: Math.min(WIDTH_MAX, Math.max(width, Math.ceil(ruler.measureText(shortName(vertex)).width) + MARGINS)), height };
+}
+
+function cellOf(vertices) {
+  return { width: Math.max(...vertices.map((vertex) => sizeOf(vertex).width)) + GAP, height: SERVICE.height + GAP };
 }
 
 /** The box of the label, and a path that leaves and meets its vertices at a right angle. */

@@ -21,7 +21,7 @@ export function hrefWithoutChoice() {
 
 function ofSystem(system) {
   const all = services(system);
-  const unwell = all.filter(({ health }) => health === "down" || health === "degraded").length;
+  const unwell = system.vertices.filter(({ health }) => health === "down" || health === "degraded").length;
   const failing = all.filter(({ errorShare }) => errorShare > 0).length;
   return [
     h("header", null, h("div", null, h("h2", null, "Whole system"), h("p", null, "Choose a box or an edge to narrow this down."))),
@@ -38,8 +38,8 @@ function ofVertex(vertex) {
   return [
     head(vertex, vertex.name, [status(vertex.health ?? "unknown"), ` ${nodesOf(vertex)}`]),
     tiles(trafficTiles(vertex)),
-    h("a", { class: "button wide", href: href("service", vertex.name) }, "Nodes, methods and queues", icon("call")),
-    shortTraceLists(vertex.foreign ? { to: vertex.id } : { service: vertex.name }),
+    h("a", { class: "button wide", href: href("service", vertex.name) }, "History, nodes and methods", icon("call")),
+    shortTraceLists(vertex.foreign || vertex.nodesUp === 0 ? { to: vertex.id } : { service: vertex.name }),
   ];
 }
 

@@ -88,11 +88,16 @@ function afterTyping(field) {
 
 /** A menu that keeps the chosen service in the address's query. */
 export function serviceMenu(names) {
-  const current = route().query.service ?? "";
-  const onchange = (event) => replaceQuery({ service: event.target.value });
-  return h("select", { "aria-label": "Service", "data-bound": true, onchange },
-    [...new Set(["", current, ...names])].sort().map((value) =>
-      h("option", { key: value, value, selected: value === current }, value || "All services")));
+  return menu("service", "Service", "All services", names.toSorted());
+}
+
+/** A menu that keeps its value in the address's query; `any` is the title of no value. */
+export function menu(name, label, any, values, titleOf = (value) => value) {
+  const current = route().query[name] ?? "";
+  const onchange = (event) => replaceQuery({ [name]: event.target.value });
+  return h("select", { key: name, "aria-label": label, "data-bound": true, onchange },
+    [...new Set(["", ...values, current])].map((value) =>
+      h("option", { key: value, value, selected: value === current }, value ? titleOf(value) : any)));
 }
 
 export function empty(picture, title, ...text) {

@@ -1,7 +1,7 @@
 // The tables of a service's view. Each is left out if it has no rows.
 
 import { h } from "./dom.js";
-import { bytes, isoTime, number, percent, period, rate } from "./format.js";
+import { bytes, isoTime, number, percent, period } from "./format.js";
 import { kindIcon } from "./map-drawing.js";
 import { listed, section, serviceLink, status, tag } from "./parts.js";
 import { href } from "./router.js";
@@ -24,18 +24,26 @@ export function methods({ name: service, methods = [] }) {
 
 export function nodes({ name, nodes = [] }) {
   return nodes.length > 0 && section("Nodes", table([
-    { title: "Node", type: "code", cell: ({ node }) => node },
+    { title: "Node", type: "code", cell: ({ node, errors }) => h("a", { href: href("traces", "", { service: name, node, kind: errors > 0 && "failed" }) }, node) },
     { title: "Health", cell: health },
     { title: "Version", cell: ({ version }) => version },
+    ...TRAFFIC_COLUMNS,
     { title: "Also serves", cell: ({ services }) => listed(services?.filter((each) => each !== name).map(serviceLink)) },
     { title: "Doudou", type: "tight", cell: ({ framework }) => framework },
     { title: "Runtime", type: "minor", cell: ({ runtime }) => runtime },
     { title: "Uptime", type: "tight", cell: ({ uptimeSeconds }) => uptimeSeconds !== undefined && period(uptimeSeconds) },
     { title: "Log level", type: "minor", cell: ({ logLevel }) => logLevel?.level },
-    { title: "Rate", type: "number", cell: (node) => node.rate !== undefined && rate(node.rate) },
     { title: "CPU", type: "number", cell: ({ cpu }) => cpu !== undefined && meter(cpu, percent(cpu)) },
     { title: "Heap", type: "number", cell: (node) => node.heapBytes && meter(node.heapBytes / node.heapMaxBytes, bytes(node.heapBytes)) },
   ], nodes, ({ node }) => node));
+}
+
+export function versions({ versions = [] }) {
+  return versions.length > 1 && section("Versions", table([
+    { title: "Version", type: "main", cell: ({ version }) => version || "none" },
+    { title: "Nodes", type: "number", cell: ({ nodes }) => number(nodes) },
+    ...TRAFFIC_COLUMNS,
+  ], versions, ({ version }) => version));
 }
 
 function health({ status: membership = "alive", health, message, checks = [], workers = [] }) {

@@ -1,20 +1,15 @@
 // One service: its figures, methods, nodes, neighbours, jobs and queues.
 
 import { endpoint } from "./api.js";
-import { drawChart } from "./chart.js";
 import { h } from "./dom.js";
-import { percent, rate } from "./format.js";
+import { charts, drawCharts, events, readHistory } from "./history.js";
 import { icon } from "./icons.js";
 import { read } from "./live.js";
 import { heading, loaded, note, status } from "./parts.js";
 import { queues, revealDeadLetters } from "./queues.js";
 import { href, pageOf, search } from "./router.js";
-import { jobs, methods, neighbours, nodes } from "./service-tables.js";
-import { historyOf, nodesOf, readSystem, services } from "./system.js";
-import { millis, trafficTiles } from "./traffic.js";
-
-/** The field and format of each chart, in the order of the tiles. */
-const CHARTS = [["rate", rate], ["errorShare", percent], ["p99", millis]];
+import { jobs, methods, neighbours, nodes, versions } from "./service-tables.js";
+import { nodesOf, readSystem, services } from "./system.js";
 
 const REGISTRY_POLL_MILLIS = 10000;
 
@@ -26,11 +21,12 @@ export function draw({ name, query }) {
   const vertex = services(readSystem().data).find((each) => each.name === name) ?? {};
   return loaded(read(endpoint("service", { name })), (service) => [
     head(service, vertex),
-    vertex.foreign
-      ? note("unknown", "This service does not run on Doudou for Java. The console knows what it registers, and what its callers measure.")
-      : charts(vertex),
-    methods(service),
+    vertex.foreign &&
+      note("unknown", "This service does not run on Doudou for Java. The console knows what it registers, and what its callers measure."),
+    charts(vertex, readHistory(name)),
+    h("div", { class: "pair", key: "changes" }, events(readHistory(name)), versions(service)),
     nodes(service),
+    methods(service),
     neighbours(service),
     jobs(service),
     queues(service, query),
@@ -39,7 +35,7 @@ export function draw({ name, query }) {
 
 export function drawn({ name, query }) {
   revealDeadLetters(query);
-  document.querySelectorAll(".chart").forEach((element, at) => drawChart(element, historyOf(name), ...CHARTS[at]));
+  if (document.querySelector(".chart")) drawCharts(readHistory(name));
 }
 
 function head(service, vertex) {
@@ -49,7 +45,7 @@ function head(service, vertex) {
     [h("a", { class: "quiet", href: href("services") }, "Services"), h("span", { class: "quiet" }, "/"), name, status(health)],
     [nodesOf(vertex), vertex.versions?.join(", "), vertex.runtime].filter(Boolean).join(" · "),
     button("map", "Map", href("map", "", { filter: name, vertex: `service:${name}` })),
-    button("traces", "Traces", href("traces", "", vertex.foreign ? { to: vertex.id } : { service: name })),
+    button("traces", "Traces", href("traces", "", vertex.foreign || vertex.nodesUp === 0 ? { to: vertex.id } : { service: name })),
     !vertex.foreign && button("settings", "Settings and log level", href("settings", "", { service: name })),
     service.hasDocument && button("document", "Documentation", documentation(service)));
 }
@@ -65,11 +61,4 @@ function documentation({ name, nodes, answeredBy }) {
     .map(({ address, pages = address }) => pageOf(pages, "doc"))
     .find((page) => page.startsWith(`${location.protocol}//${location.hostname.replace(/^localhost$/, "127.0.0.1")}:`));
   return nearby ?? `doc${search({ docUrl: endpoint("openapi", { service: name }) })}`;
-}
-
-function charts(vertex) {
-  return h("div", { class: "charts", key: "charts" }, trafficTiles(vertex).map(([title, value, tone], at) =>
-    h("figure", { class: "card" },
-      h("figcaption", null, title, h("b", { class: tone }, value)),
-      h("div", { class: ["chart", CHARTS[at][0]], "data-kept": true, role: "img", "aria-label": `${title} since this page was opened` }))));
 }

@@ -15,8 +15,12 @@ export function spanDetails(span) {
   return h("aside", { id: "span", class: "card details", "aria-label": "The chosen span" },
     h("header", null, kindIcon({ kind: picture }),
       h("div", null, h("h2", null, nameOf(span)), h("p", null, `${title} in `, serviceLink(span.service))), outcome(span)),
-    tiles([["Duration", millis(span.duration)], ["Own time", millis(span.self)], ["Starts at", millis(span.start)]]),
+    tiles(span.runs
+      ? [["Runs", String(span.runs)], ["Sum", millis(span.self)], ["Longest", millis(span.longest)]]
+      : [["Duration", millis(span.duration)], ["Own time", millis(span.self)], ["Starts at", millis(span.start)]]),
     part("Error", span.error && code(span.error, "failure")),
+    part("Invalid", span.invalid && code(span.invalid)),
+    part("Line of the program", span.line && code(span.line)),
     part("Statement", span.statement && code(span.statement)),
     part("Log lines", span.logs?.length > 0 && h("ol", { class: "logs" }, span.logs.map(logLine))),
     part("Stack trace", span.stackTrace && code(span.stackTrace, "stack")),

@@ -1,34 +1,15 @@
-// The vertices and edges of the whole system, and their figures since the page was opened.
+// The vertices and edges of the whole system.
 
 import { endpoint } from "./api.js";
 import { read } from "./live.js";
-
-/** Five minutes, at one sample in two seconds. */
-const SAMPLES_MAX = 150;
 
 const KINDS = new Map([
   ["service", "Service"], ["gateway", "Gateway"], ["topic", "Topic"], ["database", "Database"],
   ["outside", "Outside API"], ["clients", "Callers from outside"],
 ]);
 
-let samples = new Map();
-let sampled;
-
 export function readSystem() {
-  const source = read(endpoint("map"));
-  if (source.data && source.data !== sampled) sample(source.data);
-  return source;
-}
-
-function sample(system) {
-  const at = Date.parse(system.at) / 1000;
-  sampled = system;
-  samples = new Map(services(system).map((vertex) =>
-    [vertex.name, [...historyOf(vertex.name), { ...vertex, at }].slice(-SAMPLES_MAX)]));
-}
-
-export function historyOf(service) {
-  return samples.get(service) ?? [];
+  return read(endpoint("map"));
 }
 
 export function isService(vertex) {
@@ -53,4 +34,9 @@ export function vertexOf(id) {
 export function nodesOf({ nodes = 0, nodesUp = 0 }) {
   if (nodes === 0) return "no nodes";
   return `${nodesUp < nodes ? `${nodesUp} of ` : ""}${nodes} ${nodes === 1 ? "node" : "nodes"}`;
+}
+
+/** The addresses of databases begin alike, and differ at their end. */
+export function shortName({ kind, name }) {
+  return kind === "database" ? name.replace(/^([a-z]\w*:)+\/*/, "").split(/[/\\]/).slice(-3).join("/") || name : name;
 }

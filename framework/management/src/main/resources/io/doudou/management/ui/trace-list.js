@@ -18,26 +18,28 @@ export function readTraces(query) {
   return read(endpoint("traces", query), { heldBy: ".traces:hover, .traces :focus-visible" });
 }
 
-/** The last failed and the slowest traces that meet a filter. */
+/** The last failed, the slowest and the last refused traces that meet a filter. */
 export function shortTraceLists(filter) {
   const failed = readTraces({ ...filter, kind: "failed", max: FAILURES_MAX });
   const slow = readTraces({ ...filter, kind: "slow", max: SHORT_LIST });
+  const refused = readTraces({ ...filter, status: "4xx", max: FAILURES_MAX });
   if (failed.error?.status === 403) return loaded(failed);
   return [
     shortList(failed, "Failed", { ...filter, kind: "failed" }, "No request has failed."),
     shortList(slow, "Slowest", { ...filter, kind: "slow" }, "No request was recorded yet."),
+    refused.data?.traces.length > 0 && shortList(refused, "Refused", { ...filter, status: "4xx" }),
   ];
 }
 
 function shortList(source, title, query, nothing) {
-  return h("section", { class: ["short", query.kind], key: title, "aria-label": `${title} traces` },
+  return h("section", { class: ["short", query.kind ?? "refused"], key: title, "aria-label": `${title} traces` },
     h("h3", null, title, h("a", { href: href("traces", "", query), "aria-label": `All ${title.toLowerCase()} traces` }, "All")),
     loaded(source, ({ traces }) => (traces.length > 0 ? traceList(varied(traces)) : h("p", { class: "nothing" }, nothing))));
 }
 
 /** The first trace of each kind of failure goes before the repeats, so that a frequent one hides no other. */
 function varied(traces) {
-  const kinds = Map.groupBy(traces, (trace) => JSON.stringify([trace.service, nameOf(trace), trace.errorService, trace.error?.split(":")[0]]));
+  const kinds = Map.groupBy(traces, (trace) => JSON.stringify([trace.service, nameOf(trace), trace.refusal, trace.errorService, trace.error?.split(":")[0]]));
   const shown = [...new Set([...[...kinds.values()].map(([first]) => first), ...traces])].slice(0, SHORT_LIST);
   return traces.filter((trace) => shown.includes(trace));
 }
@@ -55,7 +57,8 @@ function row(trace, longest) {
     h("span", { class: "when" }, isoTime(trace.time)),
     h("span", { class: "share" }, h("i", { class: trace.failed && "failing", style: { width: `${(100 * trace.duration) / longest}%` } })),
     h("span", { class: "took" }, millis(trace.duration)),
-    trace.error && h("span", { class: "why", title: trace.error }, shortError(trace)));
+    trace.error && h("span", { class: "why", title: trace.error }, shortError(trace)),
+    !trace.error && trace.refusal && h("span", { class: "why warning", title: trace.refusal }, trace.refusal));
 }
 
 /** The route of a trace or span; of events, statements and jobs, the name. */
@@ -64,7 +67,7 @@ export function nameOf({ route, name }) {
 }
 
 /** Without the package of the exception, and with the service if that is another one. */
-function shortError({ error, service, errorService = service }) {
+export function shortError({ error, service, errorService = service }) {
   return (errorService === service ? "" : `${errorService}: `) + error.replace(/^([a-z]\w*\.)+(?=[A-Z])/, "");
 }
 

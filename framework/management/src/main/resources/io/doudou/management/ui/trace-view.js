@@ -15,6 +15,10 @@ import { waterfall } from "./waterfall.js";
 /** Events that the request has published may be delivered later. */
 const POLL_MILLIS = 5000;
 
+const CAUSES = new Map([
+  ["failure", ["bad", "Cause of the failure"]], ["refusal", ["warning", "Why it was not served"]], ["time", ["clock", "Where the time went"]],
+]);
+
 let revealed;
 
 export function title({ name }) {
@@ -28,6 +32,7 @@ export function draw({ name, query }) {
     return [
       head(trace),
       trace.cause && cause(trace.cause),
+      trace.others?.map(other),
       [...new Set(trace.gaps?.map(({ message }) => message))].map((message) => note("warning", message)),
       h("div", { class: "trace", key: "trace" }, waterfall(trace, chosen), spanDetails(chosen)),
     ];
@@ -55,9 +60,12 @@ function head({ spans, traceId, requestId, time, duration, failed }) {
       id && [h("dt", null, name), h("dd", null, id)])));
 }
 
-function cause({ spanId, kind, message }) {
-  const isFailure = kind === "failure";
-  return h("a", { id: "cause", class: ["cause", isFailure ? "failure" : "time"], href: hrefWith({ span: spanId }) },
-    icon(isFailure ? "bad" : "clock"),
-    h("span", null, h("b", null, isFailure ? "Cause of the failure" : "Where the time went"), message));
+function cause({ spanId, kind, message, line }) {
+  const [picture, title] = CAUSES.get(kind) ?? CAUSES.get("time");
+  return h("a", { id: "cause", class: ["cause", kind], href: hrefWith({ span: spanId }) },
+    icon(picture), h("span", null, h("b", null, title), message, line && h("code", null, `at ${line}`)));
+}
+
+function other(trace) {
+  return note("unknown", [h("a", { href: href("trace", trace.traceId) }, "Another trace"), ` has this request id: ${isoTime(trace.time)} `, outcome(trace)]);
 }

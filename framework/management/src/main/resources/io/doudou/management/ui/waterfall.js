@@ -15,7 +15,7 @@ const INDENT_MAX = 12;
 
 const KINDS = new Map([
   ["server", ["service", "Request"]], ["client", ["call", "Call"]], ["publish", ["topic", "Publication"]],
-  ["receive", ["topic", "Delivery"]], ["sql", ["database", "Statement"]], ["job", ["clock", "Job"]],
+  ["receive", ["topic", "Delivery"]], ["sql", ["database", "Statement"]], ["job", ["clock", "Job"]], ["wait", ["clock", "Wait"]],
 ]);
 
 export function spanKind({ kind }) {
@@ -27,7 +27,8 @@ export function waterfall({ spans, gaps = [], cause }, chosen) {
   const total = Math.max(0.001, ...spans.map(({ start, duration }) => start + duration));
   const services = [...new Set(spans.map(({ service }) => service))];
   const marks = (span) => [
-    span.spanId === cause?.spanId && (cause.kind === "failure" ? tag("cause", "bad") : tag("slowest", "warning")),
+    span.runs && tag(`× ${span.runs}`, "accent"),
+    span.spanId === cause?.spanId && tag(cause.kind === "time" ? "slowest" : "cause", cause.kind === "failure" ? "bad" : "warning"),
     gaps.some(({ spanId }) => spanId === span.spanId) && tag("spans missing", "warning"),
     span.logs?.length > 0 && tag(count(span.logs.length, "log")),
   ];
@@ -57,12 +58,12 @@ function verb({ kind, target }) {
   return words && h("span", { class: "quiet" }, words);
 }
 
-function bar({ start, duration, logs = [] }, total) {
+function bar({ start, duration, runs, self, logs = [] }, total) {
   const place = (millis) => `${Math.max(0, Math.min(100, (100 * millis) / total))}%`;
   return h("span", { class: "timeline" },
-    h("span", { class: "track" }, h("i", { style: { left: place(start), width: place(duration) } }),
+    h("span", { class: "track" }, h("i", { class: runs && "repeated", style: { left: place(start), width: place(duration) } }),
       logs.map(({ at }) => h("u", { style: { left: place(at) } }))),
-    h("span", { class: "took" }, millis(duration)));
+    h("span", { class: "took" }, millis(runs ? self : duration)));
 }
 
 function move(event) {

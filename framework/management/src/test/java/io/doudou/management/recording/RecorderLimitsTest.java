@@ -2,6 +2,7 @@ package io.doudou.management.recording;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.assertj.core.api.Assertions.contentOf;
 import static org.assertj.core.api.Assertions.within;
 
 import io.doudou.call.SpanRecorder;
@@ -12,8 +13,12 @@ import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.Test;
 
+import java.io.File;
+import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.text.NumberFormat;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -22,6 +27,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What the recorder keeps of more than it can hold, and what it never keeps. */
 class RecorderLimitsTest {
@@ -75,7 +82,8 @@ class RecorderLimitsTest {
                         "work",
                         span -> {
                             for (int i = 0; i < 1000; i++) {
-                                database.begin("select", Map.of()).close();
+                                database.begin("select", Map.of("db.query.text", "select c" + i))
+                                        .close();
                                 span.log(800, "shop", () -> "line", null);
                             }
                             try (var _ = database.begin("slow", Map.of())) {
@@ -164,6 +172,7 @@ class RecorderLimitsTest {
 
     @Test
     void exceptionsAreRecordedWithoutTheValuesThatTheyQuote() {
+        recorder.program().add(getClass().getName());
         var driver = new SQLException("Duplicate entry 'secret' for key", "23505", 7);
         var failures =
                 List.of(
@@ -175,6 +184,20 @@ class RecorderLimitsTest {
                         catchThrowable(() -> Span.Kind.valueOf("secret")),
                         catchThrowable(() -> ZoneId.of("secret")),
                         catchThrowable(() -> Path.of("secret\0")),
+                        catchThrowable(() -> NumberFormat.getInstance().parse("secret")),
+                        catchThrowable(() -> URI.create("secret://a").toURL()),
+                        catchThrowable(() -> Files.size(Path.of("secret"))),
+                        new IllegalStateException(
+                                catchThrowable(() -> Files.size(Path.of("secret")))),
+                        catchThrowable(
+                                () ->
+                                        Stream.of(1, 2)
+                                                .collect(Collectors.toMap(_ -> "secret", n -> n))),
+                        catchThrowable(() -> assertThat("secret").isEmpty()),
+                        // A library that is on no list.
+                        catchThrowable(() -> contentOf(new File("secret"))),
+                        new IllegalStateException("refused Login[user=ada, password=secret]"),
+                        new IllegalStateException("sent {\"api_key\": \"a secret\"}"),
                         new Malformed("the event is invalid: secret"),
                         new IllegalStateException(
                                 new Fault(404, "book.unknown", "No book secret.")),
@@ -185,11 +208,14 @@ class RecorderLimitsTest {
         assertThat(failures)
                 .allSatisfy(
                         each ->
-                                assertThat(Failures.of(each, true).toString())
+                                assertThat(recorder.failures().of(each, true).toString())
                                         .doesNotContain("secret"));
-        assertThat(Failures.of(driver, false).message())
+        assertThat(recorder.failures().of(driver, false).message())
                 .isEqualTo("a constraint was violated (SQL state 23505, error code 7)");
-        assertThat(Failures.of(new IllegalArgumentException("no copies"), false).message())
+        assertThat(
+                        recorder.failures()
+                                .of(new IllegalArgumentException("no copies"), false)
+                                .message())
                 .isEqualTo("no copies");
         assertThat(Texts.origin("https://ada:secret@host:8/secret?secret"))
                 .isEqualTo("https://host:8");

@@ -80,7 +80,25 @@ public final class TraceText {
         }
         terminal.blank();
         terminal.line(terminal.bold(Printable.of("Cause: " + trace.at("cause", "message").text())));
+        if (trace.at("cause").has("line")) {
+            terminal.line(Printable.of("  at " + trace.at("cause", "line").text()));
+        }
+        trace.at("others").elements().forEach(this::other);
         missing(trace);
+    }
+
+    private void other(Json trace) {
+        var outcome =
+                trace.has("status")
+                        ? "status " + trace.at("status").text()
+                        : trace.at("failed").isTrue() ? "failed" : "ok";
+        terminal.line(
+                Printable.of(
+                        "Another trace has this request id: %s, %s, %s"
+                                .formatted(
+                                        trace.at("traceId").text(),
+                                        EventTables.seconds(trace.at("time").text()),
+                                        outcome)));
     }
 
     private void step(Json span, String indent, double total) {
@@ -95,6 +113,7 @@ public final class TraceText {
                         + what
                         + (span.at("kind").text().equals("receive") ? "" : target);
         var status = span.has("status") ? "  " + span.at("status").text() : "";
+        var code = span.has("faultCode") ? " " + span.at("faultCode").text() : "";
         var isFailed = span.at("failed").isTrue();
         var marks = (isFailed ? "  failed" : "") + (span.at("cause").isTrue() ? "  <- cause" : "");
         var line =
@@ -104,7 +123,7 @@ public final class TraceText {
                         bar(span, total),
                         number(span, "duration"),
                         indent,
-                        Printable.of(title + status) + marks);
+                        Printable.of(title + status + code) + marks);
         terminal.line(isFailed ? terminal.red(line) : line);
     }
 
@@ -117,6 +136,16 @@ public final class TraceText {
 
     private void details(Json span, String indent) {
         lines(indent, span.at("statement").text());
+        if (span.has("runs")) {
+            lines(
+                    indent,
+                    String.format(
+                            Locale.ROOT,
+                            "%s times, %.1f ms in all",
+                            span.at("runs").text(),
+                            number(span, "self")));
+        }
+        lines(indent, span.at("invalid").text());
         for (var log : span.at("logs").elements()) {
             lines(
                     indent,
