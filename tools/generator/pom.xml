@@ -18,6 +18,9 @@
   <properties>
     <!-- Each young collection copies a running compilation, so tests take less time with fewer of them. -->
     <argLine>-Xms700m -Xmn500m</argLine>
+    <generator.hibernate-validator.version>9.0.1.Final</generator.hibernate-validator.version>
+    <generator.spring-web.version>7.0.8</generator.spring-web.version>
+    <generator.spring-security-core.version>7.0.6</generator.spring-security-core.version>
   </properties>
 
   <dependencies>
@@ -52,6 +55,25 @@
     <dependency>
       <groupId>jakarta.validation</groupId>
       <artifactId>jakarta.validation-api</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The reference for constraints, and real annotations of another framework. -->
+    <dependency>
+      <groupId>org.hibernate.validator</groupId>
+      <artifactId>hibernate-validator</artifactId>
+      <version>${generator.hibernate-validator.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-web</artifactId>
+      <version>${generator.spring-web.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-core</artifactId>
+      <version>${generator.spring-security-core.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- The reference for the protobuf bytes in tests. -->

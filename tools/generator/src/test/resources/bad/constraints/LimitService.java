@@ -16,7 +16,7 @@ import java.util.List;
 @Service
 public interface LimitService {
     void getOne(
-            @Min(1) String text, // ! @Min limits numbers only: remove it
+            @Min(1) boolean flag, // ! @Min limits numbers only: remove it
             @Size(max = 1) int number, // ! @Size limits strings, lists, sets, arrays and maps only: remove it
             @Email long address, // ! @Email limits texts only: remove it
             @Future String when, // ! @Future limits dates and times only: remove it
@@ -36,8 +36,8 @@ public interface LimitService {
         }
 
         @Min(1)
-        public String text() { // ! @Min limits numbers only: remove it
-            return "";
+        public boolean flag() { // ! @Min limits numbers only: remove it
+            return true;
         }
 
         @NotNull

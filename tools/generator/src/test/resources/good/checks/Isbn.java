@@ -29,8 +29,6 @@ public @interface Isbn {
 
         @Override
         public boolean isValid(String text, ConstraintValidatorContext context) {
-            context.disableDefaultConstraintViolation();
-            context.buildConstraintViolationWithTemplate("no ISBN").addConstraintViolation();
             return text.matches("[0-9]{" + digits + "}");
         }
     }

@@ -2,9 +2,13 @@ package io.doudou.codec;
 
 import com.fasterxml.jackson.core.JsonToken;
 
+import io.doudou.fault.Problem;
 import io.doudou.fault.Problems;
 
 import org.jspecify.annotations.Nullable;
+
+import java.util.List;
+import java.util.function.Function;
 
 /**
  * The position in one document, which records what is wrong or unknown there. Each problem gets the
@@ -162,6 +166,22 @@ sealed class JsonCursor permits FormCursor {
         if (!holds && origin.checksConstraints() && problems.count() == problemsBeforeValue) {
             problem(rule);
             // The next check of the same value counts, too.
+            beginValue();
+        }
+    }
+
+    /** See {@link JsonReader#validate}. */
+    final <T> void validate(@Nullable T value, Function<T, List<Problem>> validator) {
+        if (value != null
+                && origin.checksConstraints()
+                && problems.count() == problemsBeforeValue) {
+            for (var each : validator.apply(value)) {
+                if (each.name().isEmpty()) {
+                    problem(each.detail());
+                } else {
+                    problems.add(path() + each.name(), each.detail());
+                }
+            }
             beginValue();
         }
     }

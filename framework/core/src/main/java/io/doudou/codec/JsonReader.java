@@ -1,6 +1,7 @@
 package io.doudou.codec;
 
 import io.doudou.api.Api;
+import io.doudou.fault.Problem;
 import io.doudou.fault.Problems;
 
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Reads JSON strictly (RFC 8259, UTF-8), and continues after an invalid value, so that every
@@ -231,6 +233,16 @@ public abstract class JsonReader {
      * @param rule continues a sentence that begins with the value's path: "must be at most 100"
      */
     public abstract void check(boolean holds, String rule);
+
+    /**
+     * As {@link #check}, with the problems that a validator finds in a value other than null. Their
+     * names continue the value's path.
+     */
+    public <T> void validate(@Nullable T value, Function<T, List<Problem>> validator) {
+        if (value != null) {
+            validator.apply(value).forEach(each -> check(false, each.detail()));
+        }
+    }
 
     /** Records a problem with the value just read, under its path. */
     public abstract void problem(String detail);

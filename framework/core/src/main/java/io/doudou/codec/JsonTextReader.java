@@ -2,6 +2,7 @@ package io.doudou.codec;
 
 import com.fasterxml.jackson.core.JsonToken;
 
+import io.doudou.fault.Problem;
 import io.doudou.fault.Problems;
 
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Reads JSON text, by passing each call of a codec to the class for that kind of value: {@link
@@ -259,6 +261,11 @@ final class JsonTextReader extends JsonReader {
     @Override
     public void check(boolean holds, String rule) {
         cursor.check(holds, rule);
+    }
+
+    @Override
+    public <T> void validate(@Nullable T value, Function<T, List<Problem>> validator) {
+        cursor.validate(value, validator);
     }
 
     @Override

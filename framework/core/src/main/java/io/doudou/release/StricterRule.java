@@ -13,6 +13,10 @@ public enum StricterRule {
             "0.2.0",
             "attributes of @Table, @Column and the like that do not reach the table, such as length"
                     + " on an enum or strategy = SEQUENCE"),
+    UNAPPLIED_ANNOTATIONS(
+            "0.3.0",
+            "constraints and annotations of other frameworks that Doudou does not apply, such as"
+                    + " @JsonProperty or @RequestHeader"),
     LOSSY_DAO_CALLS(
             "0.3.0",
             "at run time: an upsert of version 0 over a later one, an updatePresent that skips 0,"

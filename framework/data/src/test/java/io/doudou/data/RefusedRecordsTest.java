@@ -165,6 +165,20 @@ class RefusedRecordsTest {
         assertThat(errors(record)).isEmpty();
     }
 
+    @Test
+    void aHiddenMemberIsRefusedInAJsonColumnButNotInTheRow() throws IOException {
+        var hidden = "@java.beans.Transient String pin";
+        assertThat(errors("@Table record Row(@Id long id, " + hidden + ") {}")).isEmpty();
+        assertThat(
+                        errors(
+                                "@Table record Owner(@Id long id, Card card) { record Card("
+                                        + hidden
+                                        + ") {} }"))
+                .singleElement()
+                .asString()
+                .startsWith("Doudou does not apply @Transient");
+    }
+
     private List<String> errors(String type) throws IOException {
         return diagnostics(type, "0.2.0", Diagnostic.Kind.ERROR);
     }

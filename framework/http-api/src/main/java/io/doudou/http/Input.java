@@ -31,6 +31,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -374,6 +375,21 @@ public final class Input {
             if (!holds.test(values.get(i))) {
                 problems.add(name + "[" + i + "]", rule);
             }
+        }
+    }
+
+    /** Records the problems that a validator finds in a value other than null, below that name. */
+    public <T> void validate(String name, @Nullable T value, Function<T, List<Problem>> validator) {
+        if (value != null) {
+            validator.apply(value).forEach(each -> problems.add(name + each.name(), each.detail()));
+        }
+    }
+
+    /** As {@link #validate}, for each element of a list. */
+    public <T> void validateEach(
+            String name, List<T> values, Function<T, List<Problem>> validator) {
+        for (int i = 0; i < values.size(); i++) {
+            validate(name + "[" + i + "]", values.get(i), validator);
         }
     }
 

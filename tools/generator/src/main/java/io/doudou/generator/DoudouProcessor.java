@@ -6,6 +6,7 @@ import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.read.Comments;
 import io.doudou.generator.read.ElementOrigin;
+import io.doudou.generator.read.ImplementationReader;
 import io.doudou.generator.read.ModelReader;
 import io.doudou.generator.read.ServiceReader;
 import io.doudou.generator.read.TableReader;
@@ -24,6 +25,7 @@ import io.doudou.generator.write.ToolsWriter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -38,6 +40,7 @@ import javax.lang.model.SourceVersion;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.util.ElementFilter;
 import javax.lang.model.util.Elements;
 import javax.tools.Diagnostic;
 import javax.tools.StandardLocation;
@@ -102,11 +105,11 @@ public final class DoudouProcessor extends AbstractProcessor {
         // The compiler also lists annotations that it cannot resolve, and reports them itself.
         var annotations = new LinkedHashSet<TypeElement>(found);
         annotations.removeIf(type -> type.getKind() != ElementKind.ANNOTATION_TYPE);
-        MisplacedAccessRules.warn(annotations, round, processingEnv.getMessager());
         MisplacedTools.report(annotations, round, processingEnv.getMessager());
         try {
             var options = ProcessorOptions.read(processingEnv.getOptions());
             contract.begin(round);
+            auditImplementations(round.getRootElements(), options);
             for (var type : typesOf(annotations, round)) {
                 process(type, options, round.processingOver());
             }
@@ -117,6 +120,13 @@ public final class DoudouProcessor extends AbstractProcessor {
             processingEnv.getMessager().printError(invalidOption.getMessage());
         }
         return false;
+    }
+
+    private void auditImplementations(Collection<? extends Element> candidates, Options options) {
+        for (var type : ElementFilter.typesIn(candidates)) {
+            reportAll(new ImplementationReader(elements(), options, type), List.of(), type);
+            auditImplementations(type.getEnclosedElements(), options);
+        }
     }
 
     private void reportBreaks(Diagnostic.Kind kind) {
@@ -260,6 +270,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         if (defers(reader, type, isLastRound)) {
             return;
         }
+        reader.auditAnnotations(type);
         warn(reader.tolerated(), type);
         reader.problems().forEach(problem -> report(problem, type));
         if (reader.problems().isEmpty() && !reader.isUnresolved()) {
@@ -281,6 +292,7 @@ public final class DoudouProcessor extends AbstractProcessor {
 
     /** Reports warnings and errors; returns whether code can be generated. */
     private boolean reportAll(ModelReader reader, List<Problem> violations, TypeElement type) {
+        reader.auditAnnotations(type);
         warn(reader.warnings(), type);
         warn(reader.tolerated(), type);
         reader.problems().forEach(problem -> report(problem, type));

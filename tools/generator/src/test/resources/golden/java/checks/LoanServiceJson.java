@@ -4,6 +4,7 @@ import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonFields;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
+import io.doudou.http.CustomConstraint;
 import io.doudou.http.Validators;
 import jakarta.validation.ConstraintValidatorContext;
 import java.util.List;
@@ -31,26 +32,28 @@ final class LoanServiceJson {
                     .required("from")
                     .required("to");
 
-    private static final Orderly.Check CHECK =
-            Validators.initialized(
-                    new Orderly.Check(),
-                    each -> each.initialize(Validators.annotation(Orderly.class, Map.of())));
+    private static final Orderly ANNOTATION = Validators.annotation(Orderly.class, Map.ofEntries());
 
-    private static final ConstraintValidatorContext CONTEXT =
-            Validators.context(ConstraintValidatorContext.class);
+    private static final CustomConstraint<ConstraintValidatorContext> CONSTRAINT =
+            new CustomConstraint<>(ConstraintValidatorContext.class, ANNOTATION);
+
+    private static final Orderly.Check CHECK =
+            Validators.initialized(new Orderly.Check(), each -> each.initialize(ANNOTATION));
+
+    private static final Isbn ANNOTATION_2 =
+            Validators.annotation(Isbn.class, Map.ofEntries(Map.entry("digits", 10)));
+
+    private static final CustomConstraint<ConstraintValidatorContext> CONSTRAINT_2 =
+            new CustomConstraint<>(ConstraintValidatorContext.class, ANNOTATION_2);
 
     private static final Isbn.Check CHECK_2 =
-            Validators.initialized(
-                    new Isbn.Check(),
-                    each ->
-                            each.initialize(
-                                    Validators.annotation(Isbn.class, Map.of("digits", 10))));
+            Validators.initialized(new Isbn.Check(), each -> each.initialize(ANNOTATION_2));
 
     private LoanServiceJson() {}
 
     private static String readCheckedString(JsonReader in) {
         String value = in.string();
-        in.check(CHECK_2.isValid(value, CONTEXT), "must have 10 digits");
+        in.validate(value, CONSTRAINT_2.problems(CHECK_2::isValid, "must have 10 digits"));
         return value;
     }
 
@@ -86,8 +89,7 @@ final class LoanServiceJson {
             return null;
         }
         var made = new LoanService.Loan(books, remark, reader, from, to);
-        in.check(CHECK.isValid(made, CONTEXT), "must end after it begins");
-        in.check(made.librarian() != null, "librarian must not be null");
+        in.validate(made, CONSTRAINT.problems(CHECK::isValid, "must end after it begins"));
         in.check(made.librarian() != null, "librarian must not be null");
         return made;
     }

@@ -1,6 +1,7 @@
 package checks;
 
 import io.doudou.codec.Scalar;
+import io.doudou.http.CustomConstraint;
 import io.doudou.http.Input;
 import io.doudou.http.MediaType;
 import io.doudou.http.Passing;
@@ -19,13 +20,13 @@ import org.jspecify.annotations.NullUnmarked;
 @NullUnmarked
 public final class LoanServiceRoutes {
 
-    private static final Isbn.Check CHECK =
-            Validators.initialized(
-                    new Isbn.Check(),
-                    each -> each.initialize(Validators.annotation(Isbn.class, Map.of())));
+    private static final Isbn ANNOTATION = Validators.annotation(Isbn.class, Map.ofEntries());
 
-    private static final ConstraintValidatorContext CONTEXT =
-            Validators.context(ConstraintValidatorContext.class);
+    private static final CustomConstraint<ConstraintValidatorContext> CONSTRAINT =
+            new CustomConstraint<>(ConstraintValidatorContext.class, ANNOTATION);
+
+    private static final Isbn.Check CHECK =
+            Validators.initialized(new Isbn.Check(), each -> each.initialize(ANNOTATION));
 
     private final LoanService service;
 
@@ -59,7 +60,7 @@ public final class LoanServiceRoutes {
     private Response book(Request request) {
         var input = Input.of(request);
         var isbn = input.path("isbn").required(Scalar.STRING);
-        input.check("isbn", isbn == null || CHECK.isValid(isbn, CONTEXT), "must have 13 digits");
+        input.validate("isbn", isbn, CONSTRAINT.problems(CHECK::isValid, "must have 13 digits"));
         var copies = input.query("copies").required(Scalar.INT);
         input.check("copies", copies == null || copies <= 9, "must be 9 or less");
         input.throwIfInvalid();

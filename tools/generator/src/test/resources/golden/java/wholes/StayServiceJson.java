@@ -48,6 +48,7 @@ final class StayServiceJson {
         in.check(made.isOrdered(), "must end after it begins");
         in.check(made.nights() <= 30, "nights must be at most 30");
         in.check(made.label() == null || !made.label().isBlank(), "label must not be blank");
+        in.check(made.label() != null, "label must not be null");
         return made;
     }
 

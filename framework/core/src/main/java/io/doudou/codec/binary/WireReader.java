@@ -9,6 +9,7 @@ import io.doudou.codec.JsonReader;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.MessageShape.Form;
 import io.doudou.codec.Scalar;
+import io.doudou.fault.Problem;
 
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * Decodes a protobuf message for generated codecs, which read JSON: acts as a JSON reader, so that
@@ -529,6 +531,13 @@ final class WireReader extends JsonReader {
     public void check(boolean holds, String rule) {
         if (!holds && checksConstraints) {
             throw new FallbackToJson();
+        }
+    }
+
+    @Override
+    public <T> void validate(@Nullable T value, Function<T, List<Problem>> validator) {
+        if (checksConstraints) {
+            super.validate(value, validator);
         }
     }
 

@@ -5,8 +5,8 @@ import java.util.regex.Pattern;
 
 /**
  * A constraint from a validation annotation, standard or custom. Null passes all but {@link
- * Limit.NotNullLimit}; whether a value may be null is otherwise decided by {@link
- * TypeUse#nullable}.
+ * Limit.NotNullLimit} and {@link Limit.IfNull}; whether a value may be null is otherwise decided by
+ * {@link TypeUse#nullable}.
  *
  * @param message the message that follows the value's name, such as "must be at most 100"
  */
@@ -20,8 +20,10 @@ public record Constraint(Limit limit, String message) {
         return KEY.matcher(message).replaceAll(key -> Matcher.quoteReplacement(key.group(1)));
     }
 
-    /** Whether the message refers to a resource bundle key. */
+    /**
+     * Whether the message refers to a resource bundle key, or a validator may build one that does.
+     */
     public boolean hasKey() {
-        return KEY.matcher(message).find();
+        return limit instanceof Limit.CustomLimit || KEY.matcher(message).find();
     }
 }

@@ -1,11 +1,19 @@
 package io.doudou.generator.model;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
 /** The condition of a constraint, normalized so that equivalent annotations are equal. */
 public sealed interface Limit {
+
+    /** The limits that must all hold for this one to hold. */
+    default List<Limit> parts() {
+        return this instanceof Composed composed && composed.kind() == Composed.Kind.ALL
+                ? composed.limits().stream().flatMap(each -> each.parts().stream()).toList()
+                : List.of(this);
+    }
 
     /** {@code @Min}, {@code @DecimalMin}, {@code @Positive}, {@code @PositiveOrZero}. */
     record AtLeast(BigDecimal bound, boolean inclusive) implements Limit {}
@@ -58,6 +66,26 @@ public sealed interface Limit {
      */
     record CustomLimit(JavaName annotation, Map<String, String> members, JavaName validator)
             implements Limit {}
+
+    /** The verdict of a custom constraint on null. Every other value passes. */
+    record IfNull(CustomLimit custom) implements Limit {}
+
+    /** Several limits with one message. They are checked in order, until the result is known. */
+    record Composed(Kind kind, List<Limit> limits) implements Limit {
+
+        /** How many of the limits must hold. */
+        public enum Kind {
+            ALL,
+            ANY,
+            NONE
+        }
+    }
+
+    /** {@code @Null}: no value passes. */
+    record Absent() implements Limit {}
+
+    /** Hibernate Validator's {@code @URL}. An empty text or the port -1 stands for any. */
+    record Url(String protocol, String host, int port) implements Limit {}
 
     /** {@code @AssertTrue} and {@code @AssertFalse}. */
     record Exactly(boolean value) implements Limit {}

@@ -3,7 +3,6 @@ package io.doudou.generator.read;
 import io.doudou.generator.model.AccessRule;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
@@ -20,6 +19,7 @@ final class AccessRuleReader {
     private static final String IN_ROLE = PACKAGE + "RolesAllowed";
     private static final String NOBODY = PACKAGE + "DenyAll";
     private static final String LOGGED_IN = "io.doudou.service.Authenticated";
+    private static final List<String> RULES = List.of(ANYONE, LOGGED_IN, IN_ROLE, NOBODY);
 
     /** The role that every authenticated caller has (Jakarta Servlet, 13.8). */
     private static final String ALL_ROLES = "**";
@@ -30,7 +30,24 @@ final class AccessRuleReader {
         this.context = context;
     }
 
+    static boolean hasRule(Element element) {
+        return element.getAnnotationMirrors().stream()
+                .map(Annotations::name)
+                .anyMatch(RULES::contains);
+    }
+
+    /** Records the annotations that decide who may call. */
+    static void apply(Element element, AnnotationLedger ledger) {
+        for (var each : element.getAnnotationMirrors()) {
+            if (RULES.contains(Annotations.name(each))) {
+                ledger.apply(element, each);
+            }
+        }
+    }
+
     AccessRule read(ExecutableElement method, TypeElement service, Site here) {
+        apply(method, context.annotations().ledger());
+        apply(declaring(method, service), context.annotations().ledger());
         for (var element : List.<Element>of(method, declaring(method, service), service)) {
             var rule = read(element, here);
             if (rule.kind() != AccessRule.Kind.UNSAID) {
@@ -46,9 +63,7 @@ final class AccessRuleReader {
 
     private AccessRule read(Element element, Site here) {
         var explicit =
-                Stream.of(ANYONE, LOGGED_IN, IN_ROLE, NOBODY)
-                        .filter(name -> context.annotations().has(element, name))
-                        .toList();
+                RULES.stream().filter(name -> context.annotations().has(element, name)).toList();
         if (explicit.size() > 1) {
             context.reportError(
                     here,

@@ -3,14 +3,23 @@ package io.doudou.generator.read;
 import io.doudou.generator.model.Wire;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.ArrayType;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.Elements;
 
@@ -19,10 +28,18 @@ final class Annotations {
 
     private static final String ON_WIRE = "io.doudou.service.OnWire";
 
+    private static final Set<String> DOUDOU_CONSTRAINTS =
+            Set.of("io.doudou.service.MultipleOf", "io.doudou.service.Distinct");
+
     private final Elements elements;
+    private final AnnotationLedger ledger = new AnnotationLedger();
 
     Annotations(Elements elements) {
         this.elements = elements;
+    }
+
+    AnnotationLedger ledger() {
+        return ledger;
     }
 
     /** The annotation of that canonical name. */
@@ -90,9 +107,12 @@ final class Annotations {
         return List.of();
     }
 
-    private static boolean isConstraint(AnnotationMirror annotation) {
-        return type(annotation).getAnnotationMirrors().stream()
-                .anyMatch(each -> name(each).equals("jakarta.validation.Constraint"));
+    static boolean isConstraint(AnnotationMirror annotation) {
+        var name = name(annotation);
+        return (name.startsWith("jakarta.validation.constraints.") && !name.endsWith(".List"))
+                || DOUDOU_CONSTRAINTS.contains(name)
+                || type(annotation).getAnnotationMirrors().stream()
+                        .anyMatch(each -> name(each).equals("jakarta.validation.Constraint"));
     }
 
     /** The texts inside a member that is an array of them. */
@@ -112,6 +132,71 @@ final class Annotations {
 
     static List<AnnotationMirror> ofMethod(ExecutableElement method) {
         return ofUse(method, method.getReturnType());
+    }
+
+    /** The annotations of a variable, method or type, including those in its type arguments. */
+    static List<AnnotationMirror> within(Element element) {
+        var all = new ArrayList<AnnotationMirror>(element.getAnnotationMirrors());
+        if (element instanceof ExecutableElement method) {
+            addWithin(method.getReturnType(), all);
+        } else if (!(element instanceof TypeElement)) {
+            addWithin(element.asType(), all);
+        }
+        return expandRepeated(all);
+    }
+
+    private static void addWithin(TypeMirror type, List<AnnotationMirror> all) {
+        all.addAll(type.getAnnotationMirrors());
+        if (type.getKind() == TypeKind.DECLARED) {
+            ((DeclaredType) type).getTypeArguments().forEach(each -> addWithin(each, all));
+        } else if (type instanceof ArrayType array) {
+            addWithin(array.getComponentType(), all);
+        }
+    }
+
+    /** Whether one of the annotations has the same type and attributes. */
+    static boolean contain(List<? extends AnnotationMirror> all, AnnotationMirror annotation) {
+        return all.contains(annotation)
+                || all.stream()
+                        .anyMatch(
+                                each ->
+                                        name(each).equals(name(annotation))
+                                                && given(each).equals(given(annotation)));
+    }
+
+    /** The attributes that are written out, as texts. This works without the annotation's class. */
+    static Map<String, String> given(AnnotationMirror annotation) {
+        var given = new TreeMap<String, String>();
+        annotation
+                .getElementValues()
+                .forEach((name, value) -> given.put(name.getSimpleName().toString(), plain(value)));
+        return given;
+    }
+
+    /** A value without quotes; the elements of an array have commas between them. */
+    static String plain(AnnotationValue value) {
+        return switch (value.getValue()) {
+            case List<?> list ->
+                    list.stream()
+                            .map(each -> plain((AnnotationValue) each))
+                            .collect(Collectors.joining(", "));
+            case VariableElement constant -> constant.getSimpleName().toString();
+            case null, default -> String.valueOf(value.getValue());
+        };
+    }
+
+    /** The annotation, those on its declaration, those on theirs, and so on; each type once. */
+    static List<AnnotationMirror> withMetaAnnotations(AnnotationMirror annotation) {
+        var all = new ArrayList<>(List.of(annotation));
+        var seen = new HashSet<>(Set.of(name(annotation)));
+        for (int i = 0; i < all.size(); i++) {
+            for (var each : type(all.get(i)).getAnnotationMirrors()) {
+                if (!name(each).startsWith("java.lang.") && seen.add(name(each))) {
+                    all.add(each);
+                }
+            }
+        }
+        return all;
     }
 
     static TypeElement type(AnnotationMirror annotation) {

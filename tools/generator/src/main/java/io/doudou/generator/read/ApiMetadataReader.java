@@ -8,10 +8,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.AnnotationValue;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.VariableElement;
 
 /**
@@ -35,7 +38,7 @@ final class ApiMetadataReader {
         var definition =
                 annotations
                         .find(service, SWAGGER + "OpenAPIDefinition")
-                        .map(ApiMetadataReader::members)
+                        .map(each -> applied(service, each))
                         .orElse(Map.of());
         var own = all(service, "tags.Tag", "tags.Tags");
         var tags = new ArrayList<>(own);
@@ -109,12 +112,49 @@ final class ApiMetadataReader {
     /** Reads a repeatable annotation, also from its container annotation. */
     private List<Map<String, Object>> all(Element element, String one, String container) {
         var all = new ArrayList<Map<String, Object>>();
-        annotations.find(element, SWAGGER + one).ifPresent(each -> all.add(members(each)));
+        annotations.find(element, SWAGGER + one).ifPresent(each -> all.add(applied(element, each)));
         annotations
                 .find(element, SWAGGER + container)
                 .ifPresent(
-                        each -> list(members(each).get("value")).forEach(in -> all.add(map(in))));
+                        each ->
+                                list(applied(element, each).get("value"))
+                                        .forEach(in -> all.add(map(in))));
         return all;
+    }
+
+    /** Reads an annotation, and records the attributes that reach the document whole. */
+    private Map<String, Object> applied(Element element, AnnotationMirror annotation) {
+        // An operation has only the names of its tags.
+        Predicate<String> isCopied =
+                element.getKind() == ElementKind.METHOD
+                        ? Set.of("value", "name", "scopes")::contains
+                        : name -> !IGNORED.contains(name);
+        annotation
+                .getElementValues()
+                .forEach(
+                        (member, value) -> {
+                            var name = member.getSimpleName().toString();
+                            if (isCopied.test(name) && attributeNames(value).allMatch(isCopied)) {
+                                annotations
+                                        .ledger()
+                                        .applyAttribute(
+                                                element, Annotations.name(annotation), name);
+                            }
+                        });
+        return members(annotation);
+    }
+
+    private static Stream<String> attributeNames(AnnotationValue value) {
+        return switch (value.getValue()) {
+            case AnnotationMirror nested ->
+                    Stream.concat(
+                            Annotations.given(nested).keySet().stream(),
+                            nested.getElementValues().values().stream()
+                                    .flatMap(ApiMetadataReader::attributeNames));
+            case List<?> list ->
+                    list.stream().flatMap(each -> attributeNames((AnnotationValue) each));
+            default -> Stream.empty();
+        };
     }
 
     /** The explicitly set attributes. */

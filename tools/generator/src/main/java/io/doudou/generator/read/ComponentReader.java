@@ -7,6 +7,7 @@ import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.model.Wire;
 import io.doudou.generator.model.XmlNames;
+import io.doudou.release.StricterRule;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,12 +30,6 @@ final class ComponentReader {
     static final String XML_NAME = "io.doudou.service.XmlName";
     static final String OMIT_NULL = "io.doudou.service.OmitNull";
     private static final String OTHER_MEMBERS = "io.doudou.service.OtherMembers";
-
-    private static final Set<String> NON_NULL_CONSTRAINTS =
-            Set.of(
-                    "jakarta.validation.constraints.NotNull",
-                    "jakarta.validation.constraints.NotEmpty",
-                    "jakarta.validation.constraints.NotBlank");
 
     private final ReaderContext context;
     private final TypeReader types;
@@ -63,7 +58,10 @@ final class ComponentReader {
             var name = component.getSimpleName().toString();
             var here = context.sources().siteOf(field(record, component), record, site);
             var mirrors = annotationsOf(component);
-            var use = withImplicitNull(types.read(component.asType(), mirrors, here), mirrors);
+            var onField = onlyOnField(field(record, component), mirrors);
+            var declared = use(component, mirrors, onField, here);
+            mirrors.addAll(onField);
+            var use = withImplicitNull(declared, mirrors);
             var read = hints(component, use, here, mirrors);
             boolean omitsNull =
                     (context.annotations().has(component, OMIT_NULL)
@@ -77,6 +75,7 @@ final class ComponentReader {
                             && !isImplicitlyNullable(mirrors)
                             && annotated.defaultValue().isEmpty()
                             && !annotated.isFlattened();
+            applyRequired(component, mirrors, isRequired);
             components.add(
                     new Component(
                             name,
@@ -94,8 +93,48 @@ final class ComponentReader {
         return components;
     }
 
+    /** The constraints whose targets allow only the field, or whose accessor is written out. */
+    private static List<AnnotationMirror> onlyOnField(Element field, List<AnnotationMirror> known) {
+        var others = Annotations.expandRepeated(known);
+        return Annotations.expandRepeated(field.getAnnotationMirrors()).stream()
+                .filter(
+                        each ->
+                                Annotations.isConstraint(each)
+                                        && !Annotations.contain(others, each))
+                .toList();
+    }
+
+    private TypeUse use(
+            Element component,
+            List<AnnotationMirror> mirrors,
+            List<AnnotationMirror> onField,
+            Site site) {
+        var all = Stream.concat(mirrors.stream(), onField.stream()).toList();
+        context.annotations().ledger().applyConstraints(component, all);
+        context.annotations().ledger().applyConstraints(component, Annotations.within(component));
+        var use = types.read(component.asType(), mirrors, site);
+        // Older projects compile with a constraint on the field that cannot be checked.
+        return onField.isEmpty()
+                ? use
+                : context.under(
+                        StricterRule.UNAPPLIED_ANNOTATIONS,
+                        () -> types.read(component.asType(), all, site));
+    }
+
+    /** Jackson's and Swagger's annotations may repeat whether a component is required. */
+    private void applyRequired(
+            Element component, List<AnnotationMirror> mirrors, boolean isRequired) {
+        for (var each : mirrors) {
+            if (String.valueOf(isRequired).equals(Annotations.given(each).get("required"))) {
+                context.annotations()
+                        .ledger()
+                        .applyAttribute(component, Annotations.name(each), "required");
+            }
+        }
+    }
+
     private Hints hints(Element component, TypeUse use, Site site, List<AnnotationMirror> mirrors) {
-        var annotated = hints.read(mirrors, use, site);
+        var annotated = hints.read(component, mirrors, use, site);
         if (!context.annotations().has(component, OTHER_MEMBERS)) {
             return annotated;
         }
@@ -109,9 +148,7 @@ final class ComponentReader {
     /** As in Jackson, null is accepted everywhere unless a constraint requires a value. */
     private boolean isImplicitlyNullable(List<AnnotationMirror> mirrors) {
         return context.options().tolerant()
-                && Annotations.expandRepeated(mirrors).stream()
-                        .map(Annotations::name)
-                        .noneMatch(NON_NULL_CONSTRAINTS::contains);
+                && ConstraintUse.among(mirrors).stream().noneMatch(ConstraintUse::refusesNull);
     }
 
     private TypeUse withImplicitNull(TypeUse use, List<AnnotationMirror> mirrors) {
@@ -159,6 +196,10 @@ final class ComponentReader {
     }
 
     private String wireName(RecordComponentElement component) {
+        return wireName(context, component);
+    }
+
+    static String wireName(ReaderContext context, Element component) {
         var name = component.getSimpleName().toString();
         var derived =
                 switch (context.options().names()) {

@@ -1,10 +1,8 @@
 package io.doudou.generator.read;
 
+import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-
-import javax.lang.model.element.AnnotationMirror;
-import javax.lang.model.util.ElementFilter;
 
 /**
  * Interpolates the message of a constraint. Attribute names in braces are replaced by their values.
@@ -14,17 +12,29 @@ import javax.lang.model.util.ElementFilter;
  */
 final class ConstraintMessage {
 
-    private static final Pattern NAME = Pattern.compile("\\{([^{}]+)}");
+    /** A name in braces, or an escaped character. */
+    private static final Pattern NAME = Pattern.compile("\\{([^{}]+)}|\\\\([{}$\\\\])");
 
-    /** The key prefix of the default constraint messages. */
-    private static final String DEFAULT_KEY_PREFIX = "{jakarta.validation.constraints.";
+    private static final Pattern EXPRESSION = Pattern.compile("(?<!\\\\)\\$\\{([^{}]+)}");
 
-    private final Annotations annotations;
-    private final AnnotationMirror annotation;
+    private ConstraintMessage() {}
 
-    ConstraintMessage(Annotations annotations, AnnotationMirror annotation) {
-        this.annotations = annotations;
-        this.annotation = annotation;
+    static boolean isDefault(ConstraintUse use) {
+        var message = use.text("message");
+        return message.isEmpty()
+                || message.startsWith("{" + ConstraintUse.STANDARD)
+                || message.startsWith("{" + ConstraintUse.HIBERNATE);
+    }
+
+    /**
+     * Whether the message needs the expression language. A dollar sign before an attribute does
+     * not.
+     */
+    static boolean hasExpression(ConstraintUse use) {
+        return EXPRESSION
+                .matcher(use.text("message"))
+                .results()
+                .anyMatch(each -> use.attribute(each.group(1)).isEmpty());
     }
 
     /**
@@ -32,39 +42,33 @@ final class ConstraintMessage {
      *
      * @param defaultMessage the default message, which follows the name of the value
      */
-    String text(String defaultMessage) {
-        var message = (String) annotations.value(annotation, "message");
-        return message.startsWith(DEFAULT_KEY_PREFIX) || message.isEmpty()
+    static String of(ConstraintUse use, String defaultMessage) {
+        return isDefault(use) || hasExpression(use)
                 ? defaultMessage
-                : NAME.matcher(message)
+                : NAME.matcher(use.text("message"))
                         .replaceAll(
                                 name ->
                                         Matcher.quoteReplacement(
-                                                value(name.group(1), defaultMessage)));
+                                                name.group(1) == null
+                                                        ? name.group(2)
+                                                        : value(
+                                                                use,
+                                                                name.group(1),
+                                                                defaultMessage)));
     }
 
-    private String value(String name, String defaultMessage) {
+    private static String value(ConstraintUse use, String name, String defaultMessage) {
+        if (use.attribute(name).isPresent()) {
+            return use.value(name) instanceof List ? "[" + use.text(name) + "]" : use.text(name);
+        }
         var members = new StringBuilder();
-        for (var member :
-                ElementFilter.methodsIn(Annotations.type(annotation).getEnclosedElements())) {
-            var text = plain(member.getSimpleName().toString());
-            if (member.getSimpleName().contentEquals(name)) {
-                return text;
-            }
-            if (!text.isEmpty()) {
-                members.append(';').append(member.getSimpleName()).append('=').append(text);
+        for (var each : use.members()) {
+            var member = each.getSimpleName().toString();
+            var text = use.text(member).replaceAll("[{}|;=]", "");
+            if (!text.isEmpty() && !member.equals("message")) {
+                members.append(';').append(member).append('=').append(text);
             }
         }
         return "{" + name + members + "|" + defaultMessage.replaceAll("[{}|]", "") + "}";
-    }
-
-    /** A number or string attribute without the delimiters of a key; empty for any other. */
-    private String plain(String member) {
-        if (member.equals("message")) {
-            return "";
-        }
-        var value = annotations.value(annotation, member);
-        boolean isPlain = value instanceof String || value instanceof Number;
-        return isPlain ? value.toString().replaceAll("[{}|;=]", "") : "";
     }
 }

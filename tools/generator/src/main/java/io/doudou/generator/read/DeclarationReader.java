@@ -118,6 +118,7 @@ final class DeclarationReader {
         }
         var name = unique(instance, element);
         names.put(instance, name);
+        context.annotations().ledger().reach(name, element, site);
         if (name.length() > NAME_MAX) {
             context.reportError(site, "this generic type is infinitely recursive: simplify it");
         } else {
@@ -185,7 +186,7 @@ final class DeclarationReader {
                 doc(element),
                 read,
                 components.hasOwnConstructor(element),
-                invariants.read(element, site),
+                invariants.read(element, read, site),
                 context.annotations().has(element, NO_OTHER_MEMBERS),
                 memberCount(element),
                 context.annotations().text(element, ComponentReader.XML_NAME).orElse(name),

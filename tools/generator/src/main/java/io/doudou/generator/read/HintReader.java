@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 import javax.lang.model.element.AnnotationMirror;
+import javax.lang.model.element.Element;
 
 /** Reads defaults and examples of parameters and record components, also Swagger's examples. */
 final class HintReader {
@@ -31,7 +32,7 @@ final class HintReader {
     }
 
     /** Reads the hints of a value, and reports those that do not suit its type. */
-    Hints read(List<AnnotationMirror> mirrors, TypeUse use, Site site) {
+    Hints read(Element element, List<AnnotationMirror> mirrors, TypeUse use, Site site) {
         var defaultValue = text(mirrors, DEFAULT, "value");
         var example =
                 text(mirrors, EXAMPLE, "value")
@@ -40,6 +41,8 @@ final class HintReader {
         if (defaultValue.isEmpty() && example.isEmpty()) {
             return Hints.NONE;
         }
+        context.annotations().ledger().applyAttribute(element, SWAGGER + "media.Schema", "example");
+        context.annotations().ledger().applyAttribute(element, SWAGGER + "Parameter", "example");
         defaultValue.ifPresent(text -> checkDefault(text, use, site));
         example.ifPresent(text -> checkExample(text, ExampleText.subject(use), site));
         return new Hints(defaultValue, example, List.of());

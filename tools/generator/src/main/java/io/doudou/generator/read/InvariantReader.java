@@ -1,5 +1,6 @@
 package io.doudou.generator.read;
 
+import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Constraint;
 import io.doudou.generator.model.Invariant;
 import io.doudou.generator.model.Limit;
@@ -8,9 +9,8 @@ import io.doudou.generator.model.TypeUse;
 
 import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.Optional;
 
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ElementKind;
@@ -27,9 +27,6 @@ import javax.lang.model.util.ElementFilter;
  */
 final class InvariantReader {
 
-    private static final String CONSTRAINTS = "jakarta.validation.constraints.";
-    private static final String CONSTRAINT = "jakarta.validation.Constraint";
-
     private static final String NOT_NULL = "must not be null";
 
     private final ReaderContext context;
@@ -41,16 +38,16 @@ final class InvariantReader {
         this.context = context;
         this.types = types;
         this.constraints = new ConstraintReader(context);
-        this.customReader = new CustomConstraintReader(context.annotations());
+        this.customReader = new CustomConstraintReader(context);
     }
 
     /** Reads the constraints in source order. */
-    List<Invariant> read(TypeElement record, Site site) {
+    List<Invariant> read(TypeElement record, List<Component> members, Site site) {
         var components = new HashSet<String>();
         record.getRecordComponents()
                 .forEach(each -> components.add(each.getSimpleName().toString()));
         var invariants = new ArrayList<Invariant>();
-        for (var type : withInterfaces(record)) {
+        for (var type : Supertypes.outsideJdk(record)) {
             readAtType(type, context.sources().contain(type) ? site.at(type) : site, invariants);
             for (var method : ElementFilter.methodsIn(type.getEnclosedElements())) {
                 var name = method.getSimpleName().toString();
@@ -60,31 +57,63 @@ final class InvariantReader {
                 if (!mirrors.isEmpty() && !(isAccessor && type.equals(record))) {
                     var here = context.sources().siteOf(method, type, site);
                     read(method, mirrors, here, invariants);
+                    context.annotations().ledger().applyConstraints(method, mirrors);
                 }
             }
+        }
+        if (context.options().tolerant()) {
+            members.forEach(each -> forAbsence(record, each).ifPresent(invariants::add));
         }
         return invariants;
     }
 
-    private static Set<TypeElement> withInterfaces(TypeElement type) {
-        var all = new LinkedHashSet<TypeElement>();
-        all.add(type);
-        for (var parent : type.getInterfaces()) {
-            if (parent instanceof DeclaredType declared) {
-                all.addAll(withInterfaces((TypeElement) declared.asElement()));
+    /**
+     * In tolerant JSON, a component may be missing; its constraints then judge 0, false or null.
+     */
+    private static Optional<Invariant> forAbsence(TypeElement record, Component component) {
+        var use = component.use();
+        boolean isDeclaredNullable =
+                record.getRecordComponents().stream()
+                        .filter(each -> each.getSimpleName().contentEquals(component.name()))
+                        .flatMap(each -> RecordMembers.annotations(each).stream())
+                        .anyMatch(TypeReader::isNullable);
+        var checks = use.type().isPrimitive() ? use.constraints() : ifNull(use.constraints());
+        if (checks.isEmpty() || component.required() || isDeclaredNullable) {
+            return Optional.empty();
+        }
+        var named =
+                checks.stream()
+                        .map(each -> named(each, component.wireName(), each.message()))
+                        .toList();
+        return Optional.of(
+                new Invariant(
+                        component.name(), new TypeUse(use.type(), use.nullable(), named), true));
+    }
+
+    private static List<Constraint> ifNull(List<Constraint> constraints) {
+        var checks = new ArrayList<Constraint>();
+        for (var constraint : constraints) {
+            for (var part : constraint.limit().parts()) {
+                if (part instanceof Limit.CustomLimit custom) {
+                    checks.add(new Constraint(new Limit.IfNull(custom), constraint.message()));
+                }
             }
         }
-        return all;
+        return checks;
     }
 
     /** Reads custom constraints on a record or one of its interfaces. */
     private void readAtType(TypeElement type, Site site, List<Invariant> invariants) {
+        context.annotations().ledger().applyConstraints(type, type.getAnnotationMirrors());
         var itself = new Type.RecordRef(type.getQualifiedName().toString());
         for (var annotation : Annotations.expandRepeated(type.getAnnotationMirrors())) {
-            if (isConstraint(annotation) && customReader.read(annotation, itself).isPresent()) {
+            var use = ConstraintUse.of(annotation);
+            if (Annotations.isConstraint(annotation)
+                    && (!use.parts().isEmpty()
+                            || customReader.read(use, itself, site).isPresent())) {
                 var found = constraints.read(List.of(annotation), itself, site);
                 invariants.add(new Invariant("", new TypeUse(itself, false, found)));
-            } else if (isConstraint(annotation)) {
+            } else if (Annotations.isConstraint(annotation)) {
                 refuseAtType(annotation, site);
             }
         }
@@ -100,13 +129,8 @@ final class InvariantReader {
 
     private List<AnnotationMirror> constraintsAt(ExecutableElement method) {
         return Annotations.expandRepeated(Annotations.ofMethod(method)).stream()
-                .filter(this::isConstraint)
+                .filter(Annotations::isConstraint)
                 .toList();
-    }
-
-    private boolean isConstraint(AnnotationMirror annotation) {
-        return Annotations.name(annotation).startsWith(CONSTRAINTS)
-                || context.annotations().has(Annotations.type(annotation), CONSTRAINT);
     }
 
     private void read(
@@ -123,11 +147,9 @@ final class InvariantReader {
         }
         var type = type(method, here);
         var limits = new ArrayList<>(constraints.read(mirrors, type, here));
-        mirrors.stream()
-                .filter(each -> Annotations.name(each).endsWith(".NotNull"))
-                .filter(each -> !method.getReturnType().getKind().isPrimitive())
-                .map(each -> new ConstraintMessage(context.annotations(), each).text(NOT_NULL))
-                .forEach(message -> limits.add(new Constraint(new Limit.NotNullLimit(), message)));
+        if (!type.isPrimitive()) {
+            limits.addAll(againstNull(method, mirrors, limits));
+        }
         var name = property(method);
         var named =
                 limits.stream()
@@ -140,6 +162,21 @@ final class InvariantReader {
         }
     }
 
+    private static List<Constraint> againstNull(
+            ExecutableElement method, List<AnnotationMirror> mirrors, List<Constraint> others) {
+        boolean isNullable = Annotations.ofMethod(method).stream().anyMatch(TypeReader::isNullable);
+        return ConstraintUse.among(mirrors).stream()
+                .filter(each -> isNullable ? each.hasNotNull() : each.refusesNull())
+                .findFirst()
+                .map(
+                        each ->
+                                List.of(
+                                        new Constraint(
+                                                new Limit.NotNullLimit(),
+                                                ConstraintMessage.of(each, NOT_NULL))))
+                .orElseGet(() -> isNullable ? List.of() : ifNull(others));
+    }
+
     /** The return type. A record is not read here, so that it stays out of the OpenAPI schemas. */
     private Type type(ExecutableElement method, Site here) {
         var result = method.getReturnType();
@@ -149,7 +186,10 @@ final class InvariantReader {
                         && (declared.asElement().getKind() != ElementKind.CLASS || isAny(declared))
                         && declared.getTypeArguments().isEmpty();
         return isDeclared
-                ? new Type.RecordRef(result.toString())
+                ? new Type.RecordRef(
+                        ((TypeElement) ((DeclaredType) result).asElement())
+                                .getQualifiedName()
+                                .toString())
                 : types.read(result, List.of(), here).type();
     }
 
@@ -160,7 +200,7 @@ final class InvariantReader {
     }
 
     /** {@code isRangeValid} and {@code getRangeValid} as {@code rangeValid}. */
-    private static String property(ExecutableElement method) {
+    static String property(ExecutableElement method) {
         var name = method.getSimpleName().toString();
         var bare = name.replaceFirst("^(is|get)(?=[A-Z])", "");
         return Character.toLowerCase(bare.charAt(0)) + bare.substring(1);

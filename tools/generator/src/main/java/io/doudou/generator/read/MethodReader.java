@@ -7,6 +7,7 @@ import io.doudou.generator.model.Success;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.model.Verb;
+import io.doudou.release.StricterRule;
 
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
@@ -61,6 +62,8 @@ final class MethodReader {
         var doc = context.comment(method);
         var form = Envelope.of(method.getReturnType());
         var result = result(method, form, here);
+        // They are documented, and have a warning of their own.
+        context.annotations().ledger().applyConstraints(method, Annotations.within(method));
         return new Method(
                 method.getSimpleName().toString(),
                 route.name(),
@@ -223,8 +226,15 @@ final class MethodReader {
             context.reportError(here, "a method can have only one route: keep one of its verbs");
         }
         var found = explicit.isEmpty() ? derived : explicit.getFirst();
-        return new RouteName(
-                found.verb(), found.name(), pathPrefix(method, service, here) + found.path());
+        var path = pathPrefix(method, service, here) + found.path();
+        if (path.contains("*")
+                && !InterfaceSettingsReader.isRemote(context.annotations(), service)) {
+            context.report(
+                    StricterRule.UNAPPLIED_ANNOTATIONS,
+                    here,
+                    "a * in a path matches only itself: write a variable such as {id}");
+        }
+        return new RouteName(found.verb(), found.name(), path);
     }
 
     /** The path prefix. */

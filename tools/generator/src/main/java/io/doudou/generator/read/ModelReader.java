@@ -5,10 +5,12 @@ import io.doudou.generator.model.Problem;
 
 import java.util.List;
 
+import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 
 /** Reads one annotated type into the model, and collects its problems. Single-use. */
-public abstract sealed class ModelReader permits ServiceReader, TableReader, TopicsReader {
+public abstract sealed class ModelReader
+        permits ImplementationReader, ServiceReader, TableReader, TopicsReader {
 
     final ReaderContext reading;
     final DeclarationReader declarations;
@@ -16,6 +18,16 @@ public abstract sealed class ModelReader permits ServiceReader, TableReader, Top
     ModelReader(Elements elements, Options options, Comments comments) {
         this.reading = ReaderContext.of(elements, options, comments);
         this.declarations = new DeclarationReader(reading);
+    }
+
+    /** After reading: adds the annotations that have no effect to the problems. */
+    public final void auditAnnotations(TypeElement type) {
+        audit(new AnnotationAudit(reading, type));
+    }
+
+    void audit(AnnotationAudit audit) {
+        audit.ofInterface();
+        audit.ofReachedTypes();
     }
 
     /** The compile errors, in the order in which they were found. */

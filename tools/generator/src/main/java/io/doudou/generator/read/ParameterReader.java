@@ -75,6 +75,7 @@ final class ParameterReader {
     private Draft draft(VariableElement element, Verb verb, Set<String> variables, Site site) {
         var mirrors = Annotations.ofUse(element, element.asType());
         var use = declarations.types().read(element.asType(), mirrors, site);
+        annotations.ledger().applyConstraints(element, Annotations.within(element));
         var name = element.getSimpleName().toString();
         var read = hints(element, mirrors, use, site);
         var hinted = annotations.text(element, SEPARATOR).map(read::separatedBy).orElse(read);
@@ -134,7 +135,7 @@ final class ParameterReader {
 
     private Hints hints(
             VariableElement element, List<AnnotationMirror> mirrors, TypeUse use, Site site) {
-        var read = hints.read(mirrors, use, site);
+        var read = hints.read(element, mirrors, use, site);
         var method = element.getEnclosingElement();
         var service = method == null ? null : method.getEnclosingElement();
         return service != null && annotations.has(service, ComponentReader.OMIT_NULL)
@@ -193,9 +194,10 @@ final class ParameterReader {
         return !use.nullable()
                 && (use.element().isEmpty()
                         || use.constraints().stream()
+                                .flatMap(each -> each.limit().parts().stream())
                                 .anyMatch(
                                         each ->
-                                                each.limit() instanceof Limit.Length length
+                                                each instanceof Limit.Length length
                                                         && length.min() > 0));
     }
 

@@ -18,6 +18,13 @@ final class Problems {
         list.add(new Problem(site.origin(), site.prefix() + message));
     }
 
+    /** Takes back the errors from that index on. */
+    List<Problem> removeFrom(int index) {
+        var removed = list().subList(index, list.size());
+        removed.forEach(list::remove);
+        return removed;
+    }
+
     void warn(Site site, String message) {
         warnings.add(new Problem(site.origin(), site.prefix() + message));
     }

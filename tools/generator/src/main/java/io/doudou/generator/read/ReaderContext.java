@@ -3,6 +3,9 @@ package io.doudou.generator.read;
 import io.doudou.generator.model.Options;
 import io.doudou.release.StricterRule;
 
+import java.util.Map;
+import java.util.function.Supplier;
+
 import javax.lang.model.element.Element;
 import javax.lang.model.util.Elements;
 
@@ -37,6 +40,18 @@ record ReaderContext(
 
     void reportError(Site site, String message) {
         problems.add(site, message);
+    }
+
+    /**
+     * Reads something whose errors are warnings if the project's defaults are older than the rule.
+     */
+    <T> T under(StricterRule rule, Supplier<T> reading) {
+        int before = problems.list().size();
+        var result = reading.get();
+        for (var each : problems.removeFrom(before)) {
+            report(rule, new Site(each.origin(), "", Map.of()), each.message());
+        }
+        return result;
     }
 
     /** Reports an error, or a warning if the project's defaults are older than the rule. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -28,7 +29,7 @@ import javax.lang.model.util.Elements;
 /** Reads one service interface and all types that it uses. An instance is single-use. */
 public final class ServiceReader extends ModelReader {
 
-    private static final String SERVICE = "io.doudou.service.Service";
+    static final String SERVICE = "io.doudou.service.Service";
 
     private final MethodReader methods;
 
@@ -45,6 +46,7 @@ public final class ServiceReader extends ModelReader {
     public Service read(TypeElement type) {
         var site = Site.of(type);
         checkDeclaration(type, site);
+        applyAccessRules(type);
         var found = new ArrayList<Method>();
         var settings = new InterfaceSettingsReader(reading, declarations).read(type, site);
         readMethods(type, type, site, new HashMap<>(), found);
@@ -58,6 +60,12 @@ public final class ServiceReader extends ModelReader {
                 reading.options(),
                 settings,
                 site.origin());
+    }
+
+    /** The rule of a service replaces those of parents that have no routes of their own. */
+    private void applyAccessRules(TypeElement service) {
+        var covered = AccessRuleReader.hasRule(service) ? Supertypes.of(service) : Set.of(service);
+        covered.forEach(each -> AccessRuleReader.apply(each, reading.annotations().ledger()));
     }
 
     private void checkDeclaration(TypeElement type, Site site) {
@@ -99,9 +107,12 @@ public final class ServiceReader extends ModelReader {
             Map<Name, List<ExecutableElement>> seen,
             List<Method> found) {
         for (var method : ElementFilter.methodsIn(type.getEnclosedElements())) {
-            boolean isOverridden = isOverridden(method, seen, service);
+            var overriding = overriding(method, seen, service);
+            overriding
+                    .filter(each -> !each.equals(method))
+                    .ifPresent(each -> applyRepeated(method, each));
             seen.computeIfAbsent(method.getSimpleName(), _ -> new ArrayList<>()).add(method);
-            if (method.getModifiers().contains(Modifier.ABSTRACT) && !isOverridden) {
+            if (method.getModifiers().contains(Modifier.ABSTRACT) && overriding.isEmpty()) {
                 var here = reading.sources().siteOf(method, type, site);
                 found.add(methods.read(method, service, here));
             }
@@ -114,15 +125,30 @@ public final class ServiceReader extends ModelReader {
         }
     }
 
-    private boolean isOverridden(
+    private Optional<ExecutableElement> overriding(
             ExecutableElement method,
             Map<Name, List<ExecutableElement>> seen,
             TypeElement service) {
         var elements = reading.elements();
         return seen.getOrDefault(method.getSimpleName(), List.of()).stream()
-                .anyMatch(
-                        other ->
-                                other.equals(method) || elements.overrides(other, method, service));
+                .filter(other -> other.equals(method) || elements.overrides(other, method, service))
+                .findFirst();
+    }
+
+    /**
+     * An overridden method's annotations count only if the overriding one repeats or replaces them.
+     */
+    private void applyRepeated(ExecutableElement method, ExecutableElement overriding) {
+        var ledger = reading.annotations().ledger();
+        Annotations.within(overriding).forEach(each -> ledger.apply(method, each));
+        if (AccessRuleReader.hasRule(overriding) || overriding.isDefault()) {
+            AccessRuleReader.apply(method, ledger);
+        }
+        for (int i = 0; i < method.getParameters().size(); i++) {
+            for (var each : Annotations.within(overriding.getParameters().get(i))) {
+                ledger.apply(method.getParameters().get(i), each);
+            }
+        }
     }
 
     private Map<Element, TypeUse> bound(DeclaredType type, Site site) {

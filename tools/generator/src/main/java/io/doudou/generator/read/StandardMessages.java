@@ -31,7 +31,10 @@ final class StandardMessages {
                             + (moment.past() ? "past" : "future")
                             + (moment.orPresent() ? " or now" : "");
             case Limit.NotNullLimit _ -> "must not be null";
-            case Limit.CustomLimit _ -> "is not valid";
+            case Limit.IfNull _ -> "is required";
+            case Limit.Absent _ -> "must be absent";
+            case Limit.Url _ -> "must be a valid URL";
+            case Limit.CustomLimit _, Limit.Composed _ -> "is not valid";
             case Limit.Exactly exactly -> "must be " + exactly.value();
         };
     }

@@ -53,6 +53,7 @@ public final class TableReader extends ModelReader {
 
     private final Set<String> constants = new HashSet<>();
     private final List<Method> jsonColumnMethods = new ArrayList<>();
+    private final List<TypeElement> rows = new ArrayList<>();
     private final RuleReader rules;
 
     public TableReader(Elements elements, Options options) {
@@ -84,6 +85,14 @@ public final class TableReader extends ModelReader {
         return table;
     }
 
+    @Override
+    void audit(AnnotationAudit audit) {
+        rows.forEach(audit::ofRow);
+        if (!jsonColumnMethods.isEmpty()) {
+            audit.ofReachedTypes();
+        }
+    }
+
     private void checkDeclaration(TypeElement type, Site site) {
         if (!(type.getEnclosingElement() instanceof PackageElement)) {
             reading.reportError(
@@ -108,6 +117,7 @@ public final class TableReader extends ModelReader {
     }
 
     private List<Table.Part> parts(TypeElement record, Site site) {
+        rows.add(record);
         var doc = reading.comment(record);
         var parts = new ArrayList<Table.Part>();
         for (var component : record.getRecordComponents()) {

@@ -154,6 +154,7 @@ public final class TopicsReader extends ModelReader {
                 declarations
                         .types()
                         .read(event.asType(), Annotations.ofUse(event, event.asType()), at);
+        reading.annotations().ledger().applyConstraints(event, Annotations.within(event));
         var isEvent = use.type() instanceof Type.RecordRef || use.type() instanceof Type.ChoiceRef;
         if (!reading.problems().isUnresolved() && (!isEvent || use.nullable())) {
             reading.reportError(at, SIGNATURE_MESSAGE);

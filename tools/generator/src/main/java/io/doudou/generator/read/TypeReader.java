@@ -60,6 +60,7 @@ final class TypeReader {
             problems.warn(
                     site, "@NotNull is never checked on a @Nullable value: remove one of them");
         }
+        warnAboutMessage(annotations, site);
         if (mirror instanceof TypeVariable variable
                 && site.arguments().containsKey(variable.asElement())) {
             var argument = site.arguments().get(variable.asElement());
@@ -84,6 +85,18 @@ final class TypeReader {
         return new TypeUse(type, nullable, found, hasNotNull(annotations));
     }
 
+    private void warnAboutMessage(List<AnnotationMirror> annotations, Site site) {
+        for (var each : annotations) {
+            if (Annotations.name(each).equals(ConstraintUse.STANDARD + "NotNull")
+                    && !ConstraintMessage.isDefault(ConstraintUse.of(each))) {
+                problems.warn(
+                        site,
+                        "the message of @NotNull is not used, because a missing value always \"is"
+                                + " required\": remove it");
+            }
+        }
+    }
+
     /** Applies the number format that annotations or the processor option select. */
     private Type withNumberEncoding(Type type, List<AnnotationMirror> annotations, Site site) {
         boolean isQuoted = longsAsText && type.is(ScalarKind.LONG);
@@ -102,14 +115,12 @@ final class TypeReader {
         return Annotations.name(annotation).equals(MethodReader.CONTENT);
     }
 
-    private static boolean isNullable(AnnotationMirror annotation) {
+    static boolean isNullable(AnnotationMirror annotation) {
         return Annotations.type(annotation).getSimpleName().contentEquals("Nullable");
     }
 
     private static boolean hasNotNull(List<AnnotationMirror> annotations) {
-        return Annotations.expandRepeated(annotations).stream()
-                .map(Annotations::name)
-                .anyMatch("jakarta.validation.constraints.NotNull"::equals);
+        return ConstraintUse.among(annotations).stream().anyMatch(ConstraintUse::hasNotNull);
     }
 
     /** Adds the annotations of this use to a type argument. */

@@ -101,6 +101,9 @@ final class ValueText {
                             (time.past() ? "past" : "future")
                                     + (time.orPresent() ? "-or-present" : ""));
             case Limit.Exactly exactly -> List.of("is:" + exactly.value());
+            case Limit.Composed all when all.kind() == Limit.Composed.Kind.ALL ->
+                    all.parts().stream().flatMap(each -> limits(each).stream()).toList();
+            case Limit.Composed _, Limit.Absent _, Limit.Url _, Limit.IfNull _ -> List.of();
             // What a validator accepts is in its code, which a contract cannot see.
             case Limit.NotNullLimit _, Limit.CustomLimit _ -> List.of();
         };

@@ -4,6 +4,7 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.NameAllocator;
 
 import io.doudou.generator.model.BodyKind;
+import io.doudou.generator.model.Constraint;
 import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Limit;
 import io.doudou.generator.model.Method;
@@ -13,6 +14,7 @@ import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.shape.Procedures;
 
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -275,37 +277,35 @@ final class InputCode {
         }
         boolean mayBeAbsent = use.nullable() || (inOptional && parameter.required());
         for (var constraint : use.value().constraints()) {
-            var condition = condition(constraint.limit(), use, value, mayBeAbsent);
-            code.add(check(parameter, condition, constraint.message()));
+            code.addStatement(
+                    constraintCheck(constraint, use, value, mayBeAbsent)
+                            .ofParameter(parameter.wireName()));
         }
         use.element().ifPresent(element -> code.add(elementChecks(parameter, element, value)));
         return code.build();
     }
 
     /** A multi-valued parameter is a list here, empty if absent; a single one is null if absent. */
-    private CodeBlock condition(Limit limit, TypeUse use, CodeBlock value, boolean mayBeAbsent) {
+    private CheckCode constraintCheck(
+            Constraint constraint, TypeUse use, CodeBlock value, boolean mayBeAbsent) {
         var element = use.element();
         if (element.isEmpty()) {
-            return limits.condition(
-                    limit, use.value().type(), value, CodeBlock.of("$L == null", value));
+            return limits.check(constraint, use.value().type(), value).unlessNull(value);
         }
-        var list = new Type.ListOf(element.get());
-        return mayBeAbsent
-                ? limits.condition(limit, list, value, CodeBlock.of("$L.isEmpty()", value))
-                : limits.condition(limit, list, value);
+        // A validator expects the declared set or array.
+        var check =
+                constraint.limit() instanceof Limit.CustomLimit
+                                || constraint.limit() instanceof Limit.Composed
+                        ? limits.check(constraint, use.type(), flat.toJava(use.present(), value))
+                        : limits.check(constraint, new Type.ListOf(element.get()), value);
+        return mayBeAbsent ? check.unless(CodeBlock.of("$L.isEmpty()", value)) : check;
     }
 
     private CodeBlock elementChecks(Parameter parameter, TypeUse element, CodeBlock list) {
         var code = CodeBlock.builder();
         for (var constraint : element.constraints()) {
-            var condition =
-                    limits.condition(constraint.limit(), element.type(), CodeBlock.of("each"));
-            code.addStatement(
-                    "input.checkEach($S, $L, each -> $L, $S)",
-                    parameter.wireName(),
-                    list,
-                    condition,
-                    constraint.message());
+            var check = limits.check(constraint, element.type(), CodeBlock.of("each"));
+            code.addStatement(check.ofEach(parameter.wireName(), list));
         }
         return code.build();
     }
@@ -327,7 +327,7 @@ final class InputCode {
     /**
      * Validates a record and its nested records.
      *
-     * @param absent the conditions for an absent record, each followed by its operator
+     * @param absent the condition under which an enclosing record is absent; empty if none can be
      */
     private CodeBlock invariantChecks(Parameter parameter, CodeBlock value, CodeBlock absent) {
         if (parameter.components().isEmpty()) {
@@ -336,19 +336,20 @@ final class InputCode {
         var use = parameter.use();
         var instance = value;
         var exempt = absent;
+        var or = absent.isEmpty() ? absent : CodeBlock.of("$L || ", absent);
         if (use.type() instanceof Type.OptionalOf optional) {
             instance = Optionals.get(optional, value);
-            exempt = CodeBlock.of("$L$L.isEmpty() || ", absent, value);
+            exempt = CodeBlock.of("$L$L.isEmpty()", or, value);
         } else if (use.nullable()) {
-            exempt = CodeBlock.of("$L$L == null || ", absent, value);
+            exempt = CodeBlock.of("$L$L == null", or, value);
         }
         var code = CodeBlock.builder();
-        for (var check : new InvariantCode(limits).of(record(parameter), instance)) {
-            var condition =
-                    check.condition().toString().contains(" && ") && !exempt.isEmpty()
-                            ? CodeBlock.of("$L($L)", exempt, check.condition())
-                            : CodeBlock.of("$L$L", exempt, check.condition());
-            code.add(check(parameter, condition, check.message()));
+        var checks = new ArrayList<>(new InvariantCode(limits).of(record(parameter), instance));
+        for (var constraint : use.value().constraints()) {
+            checks.add(limits.check(constraint, use.value().type(), instance));
+        }
+        for (var check : checks) {
+            code.addStatement(check.unless(exempt).ofParameter(parameter.wireName()));
         }
         for (var component : parameter.components()) {
             var part = CodeBlock.of("$L.$L()", instance, component.name());
@@ -379,6 +380,7 @@ final class InputCode {
         return !parameter.components().isEmpty()
                 && (record(parameter).hasConstructor()
                         || !record(parameter).invariants().isEmpty()
+                        || !parameter.use().value().constraints().isEmpty()
                         || parameter.components().stream().anyMatch(this::isChecked));
     }
 

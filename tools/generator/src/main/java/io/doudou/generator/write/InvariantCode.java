@@ -11,9 +11,6 @@ import java.util.List;
 /** Writes the conditions for record-level constraints. */
 final class InvariantCode {
 
-    /** A condition and the message for its violation. */
-    record Check(CodeBlock condition, String message) {}
-
     private final LimitCode limits;
 
     InvariantCode(LimitCode limits) {
@@ -21,8 +18,8 @@ final class InvariantCode {
     }
 
     /** The conditions on {@code instance}, an expression that is never null. */
-    List<Check> of(Declaration.RecordType record, CodeBlock instance) {
-        var checks = new ArrayList<Check>();
+    List<CheckCode> of(Declaration.RecordType record, CodeBlock instance) {
+        var checks = new ArrayList<CheckCode>();
         for (var invariant : record.invariants()) {
             var value =
                     invariant.method().isEmpty()
@@ -30,15 +27,11 @@ final class InvariantCode {
                             : CodeBlock.of("$L.$L()", instance, invariant.method());
             var use = invariant.use();
             for (var constraint : use.constraints()) {
-                var condition =
-                        use.nullable() && !(constraint.limit() instanceof Limit.NotNullLimit)
-                                ? limits.condition(
-                                        constraint.limit(),
-                                        use.type(),
-                                        value,
-                                        CodeBlock.of("$L == null", value))
-                                : limits.condition(constraint.limit(), use.type(), value);
-                checks.add(new Check(condition, constraint.message()));
+                var check = limits.check(constraint, use.type(), value);
+                boolean isAboutNull =
+                        constraint.limit() instanceof Limit.NotNullLimit
+                                || constraint.limit() instanceof Limit.IfNull;
+                checks.add(use.nullable() && !isAboutNull ? check.unlessNull(value) : check);
             }
         }
         return checks;

@@ -2,7 +2,9 @@ package io.doudou.generator.write;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
+import com.palantir.javapoet.ParameterizedTypeName;
 
+import io.doudou.generator.model.Constraint;
 import io.doudou.generator.model.Limit;
 import io.doudou.generator.model.ScalarKind;
 import io.doudou.generator.model.Type;
@@ -11,7 +13,9 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Writes constraints as Java conditions on a non-null value. */
@@ -33,16 +37,22 @@ final class LimitCode {
         this.constants = constants;
     }
 
-    /** A condition that also holds when {@code exempt} does: {@code id == null || id >= 1}. */
-    CodeBlock condition(Limit limit, Type type, CodeBlock value, CodeBlock exempt) {
-        var condition = condition(limit, type, value);
-        return condition.toString().contains(" && ")
-                ? CodeBlock.of("$L || ($L)", exempt, condition)
-                : CodeBlock.of("$L || $L", exempt, condition);
+    CheckCode check(Constraint constraint, Type type, CodeBlock value) {
+        var message = CodeBlock.of("$S", constraint.message());
+        return constraint.limit() instanceof Limit.CustomLimit custom
+                ? new CheckCode(
+                        true,
+                        value,
+                        CodeBlock.of(
+                                "$L.problems($L::isValid, $L)",
+                                rule(custom),
+                                validator(custom),
+                                message))
+                : new CheckCode(false, condition(constraint.limit(), type, value), message);
     }
 
     /** The condition under which {@code value} keeps within the limit. */
-    CodeBlock condition(Limit limit, Type type, CodeBlock value) {
+    private CodeBlock condition(Limit limit, Type type, CodeBlock value) {
         return switch (limit) {
             case Limit.AtLeast least ->
                     compare(value, type, least.inclusive() ? ">=" : ">", least.bound());
@@ -60,15 +70,61 @@ final class LimitCode {
             case Limit.PastOrFuture moment -> moment(moment, type, value);
             case Limit.NotNullLimit _ -> CodeBlock.of("$L != null", value);
             case Limit.CustomLimit custom ->
-                    CodeBlock.of("$L.isValid($L, $L)", validator(custom), value, context());
+                    CodeBlock.of(
+                            "$L.holds($L, $L::isValid)", rule(custom), value, validator(custom));
+            case Limit.IfNull(var custom) ->
+                    CodeBlock.of(
+                            "$L.holdsIfNull($L, $L::isValid)",
+                            rule(custom),
+                            value,
+                            validator(custom));
+            case Limit.Composed composed -> composed(composed, type, value);
+            case Limit.Absent _ -> CodeBlock.of("$T.isNull($L)", Objects.class, value);
+            case Limit.Url url ->
+                    CodeBlock.of(
+                            "$T.isUrl($L, $S, $S, $L)",
+                            ModuleClasses.VALIDATORS,
+                            value,
+                            url.protocol(),
+                            url.host(),
+                            url.port());
             case Limit.Exactly exactly -> CodeBlock.of(exactly.value() ? "$L" : "!$L", value);
         };
+    }
+
+    private CodeBlock composed(Limit.Composed composed, Type type, CodeBlock value) {
+        var conditions =
+                composed.limits().stream().map(each -> condition(each, type, value)).toList();
+        return switch (composed.kind()) {
+            case ALL ->
+                    conditions.isEmpty()
+                            ? CodeBlock.of("$T.nonNull($L)", Objects.class, value)
+                            : CodeBlock.join(conditions, " && ");
+            case ANY -> either(conditions);
+            case NONE -> CodeBlock.of("!$L", either(conditions));
+        };
+    }
+
+    private static CodeBlock either(List<CodeBlock> conditions) {
+        return conditions.stream()
+                .map(each -> each.toString().contains(" && ") ? CodeBlock.of("($L)", each) : each)
+                .collect(CodeBlock.joining(" || ", "(", ")"));
     }
 
     private CodeBlock compare(CodeBlock value, Type type, String operator, BigDecimal bound) {
         return switch (kind(type)) {
             case FLOAT -> CodeBlock.of("$L $L $L", value, operator, nearestFloat(bound));
             case DOUBLE -> CodeBlock.of("$L $L $L", value, operator, bound.doubleValue());
+            case STRING ->
+                    CodeBlock.of(
+                            "$T.isNumber($L) && $L",
+                            ModuleClasses.VALIDATORS,
+                            value,
+                            compareLarge(
+                                    asDecimal(ScalarKind.STRING, value),
+                                    ScalarKind.DECIMAL,
+                                    operator,
+                                    bound));
             case DECIMAL, BIG_INTEGER -> compareLarge(value, kind(type), operator, bound);
             default -> compareInteger(value, operator, bound);
         };
@@ -152,29 +208,48 @@ final class LimitCode {
     /** One validator instance for each distinct annotation. */
     private CodeBlock validator(Limit.CustomLimit custom) {
         var type = JavaTypes.className(custom.validator());
-        var members =
-                custom.members().entrySet().stream()
-                        .map(each -> CodeBlock.of("$S, $L", each.getKey(), each.getValue()))
-                        .collect(CodeBlock.joining(", "));
         var initializer =
                 CodeBlock.of(
-                        "$1T.initialized(new $2T(), each ->"
-                                + " each.initialize($1T.annotation($3T.class, $4T.of($5L))))",
+                        "$T.initialized(new $T(), each -> each.initialize($L))",
                         ModuleClasses.VALIDATORS,
                         type,
-                        JavaTypes.className(custom.annotation()),
-                        Map.class,
-                        members);
+                        annotation(custom));
         return constants.of(CodecNames.upper(type.simpleName()), type, initializer);
     }
 
-    private CodeBlock context() {
+    private CodeBlock rule(Limit.CustomLimit custom) {
+        var type =
+                ParameterizedTypeName.get(
+                        ModuleClasses.CUSTOM_CONSTRAINT, ModuleClasses.VALIDATOR_CONTEXT);
         var initializer =
                 CodeBlock.of(
-                        "$T.context($T.class)",
+                        "new $T<>($T.class, $L)",
+                        ModuleClasses.CUSTOM_CONSTRAINT,
+                        ModuleClasses.VALIDATOR_CONTEXT,
+                        annotation(custom));
+        return constants.of("CONSTRAINT", type, initializer);
+    }
+
+    private CodeBlock annotation(Limit.CustomLimit custom) {
+        var type = JavaTypes.className(custom.annotation());
+        var members =
+                custom.members().entrySet().stream()
+                        .map(
+                                each ->
+                                        CodeBlock.of(
+                                                "$T.entry($S, $L)",
+                                                Map.class,
+                                                each.getKey(),
+                                                each.getValue()))
+                        .collect(CodeBlock.joining(", "));
+        var initializer =
+                CodeBlock.of(
+                        "$T.annotation($T.class, $T.ofEntries($L))",
                         ModuleClasses.VALIDATORS,
-                        ModuleClasses.VALIDATOR_CONTEXT);
-        return constants.of("CONTEXT", ModuleClasses.VALIDATOR_CONTEXT, initializer);
+                        type,
+                        Map.class,
+                        members);
+        return constants.of("ANNOTATION", type, initializer);
     }
 
     private CodeBlock email() {
@@ -192,9 +267,17 @@ final class LimitCode {
         return constants.of("PATTERN", ClassName.get(Pattern.class), compile.add(")").build());
     }
 
-    /** Trailing zeros of the fraction do not count. */
+    /** Trailing zeros of the fraction count only in a string. */
     private CodeBlock digits(Limit.Digits digits, Type type, CodeBlock value) {
         var kind = kind(type);
+        if (kind == ScalarKind.STRING) {
+            return CodeBlock.of(
+                    "$T.hasDigits($L, $L, $L)",
+                    ModuleClasses.VALIDATORS,
+                    value,
+                    digits.integer(),
+                    digits.fraction());
+        }
         if (kind == ScalarKind.BIG_INTEGER || isInteger(kind)) {
             var bound = BigDecimal.TEN.pow(digits.integer());
             return CodeBlock.of(
@@ -226,7 +309,7 @@ final class LimitCode {
     private static CodeBlock asDecimal(ScalarKind kind, CodeBlock value) {
         return switch (kind) {
             case DECIMAL -> value;
-            case BIG_INTEGER -> CodeBlock.of("new $T($L)", BigDecimal.class, value);
+            case BIG_INTEGER, STRING -> CodeBlock.of("new $T($L)", BigDecimal.class, value);
             // Widening would turn 0.1f into 0.10000000149.
             case FLOAT ->
                     CodeBlock.of("new $T($T.toString($L))", BigDecimal.class, Float.class, value);

@@ -57,6 +57,7 @@ final class ModuleClasses {
     static final ClassName SERVICE_CLIENT = ClassName.get(HTTP_PACKAGE, "ServiceClient");
     static final ClassName SERVICE_CLIENTS = ClassName.get(HTTP_PACKAGE, "ServiceClients");
 
+    static final ClassName CUSTOM_CONSTRAINT = ClassName.get(HTTP_PACKAGE, "CustomConstraint");
     static final ClassName VALIDATORS = ClassName.get(HTTP_PACKAGE, "Validators");
     static final ClassName VALIDATOR_CONTEXT =
             ClassName.get("jakarta.validation", "ConstraintValidatorContext");

@@ -84,21 +84,19 @@ final class ReadCode {
         var value = CodeBlock.of("$L", name);
         var checks = CodeBlock.builder();
         for (var constraint : use.value().constraints()) {
-            var limit = constraint.limit();
-            var condition =
+            var check =
                     switch (use.type()) {
                         case Type.OptionalOf optional ->
-                                limits.condition(
-                                        limit,
-                                        optional.value().type(),
-                                        Optionals.get(optional, value),
-                                        CodeBlock.of("$L.isEmpty()", value));
+                                limits.check(
+                                                constraint,
+                                                optional.value().type(),
+                                                Optionals.get(optional, value))
+                                        .unless(CodeBlock.of("$L.isEmpty()", value));
                         case Type type when use.nullable() || mayFail(type) ->
-                                limits.condition(
-                                        limit, type, value, CodeBlock.of("$L == null", value));
-                        case Type type -> limits.condition(limit, type, value);
+                                limits.check(constraint, type, value).unlessNull(value);
+                        case Type type -> limits.check(constraint, type, value);
                     };
-            checks.addStatement("in.check($L, $S)", condition, constraint.message());
+            checks.addStatement(check.inJson());
         }
         return checks.build();
     }

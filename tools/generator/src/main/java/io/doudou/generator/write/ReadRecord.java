@@ -19,7 +19,7 @@ final class ReadRecord {
     private final JavaTypes types;
     private final CodecNames names;
     private final Declaration.RecordType record;
-    private final List<InvariantCode.Check> checks;
+    private final List<CheckCode> checks;
     private final List<String> locals = new ArrayList<>();
 
     ReadRecord(
@@ -196,7 +196,7 @@ final class ReadRecord {
             code.addStatement("var made = $L", constructor);
         }
         for (var check : checks) {
-            code.addStatement("in.check($L, $S)", check.condition(), check.message());
+            code.addStatement(check.inJson());
         }
         return code.addStatement("return made").build();
     }

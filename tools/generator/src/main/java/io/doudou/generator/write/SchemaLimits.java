@@ -51,8 +51,10 @@ final class SchemaLimits {
     /** Adds the constraints declared on the value. */
     SchemaLimits withAll(List<Constraint> constraints) {
         for (var constraint : constraints) {
-            if (!add(constraint.limit())) {
-                sentences.add(sentence(constraint.fallbackMessage()));
+            for (var part : constraint.limit().parts()) {
+                if (!add(part)) {
+                    sentences.add(sentence(constraint.fallbackMessage()));
+                }
             }
         }
         return this;
@@ -101,7 +103,14 @@ final class SchemaLimits {
                 isDistinct = true;
                 yield true;
             }
-            case Limit.PastOrFuture _, Limit.CustomLimit _, Limit.NotNullLimit _ -> false;
+            case Limit.PastOrFuture _,
+                    Limit.CustomLimit _,
+                    Limit.NotNullLimit _,
+                    Limit.IfNull _,
+                    Limit.Composed _,
+                    Limit.Absent _,
+                    Limit.Url _ ->
+                    false;
         };
     }
 

@@ -177,6 +177,7 @@ final class SchemaWriter {
         }
         var invariantDocs =
                 type.invariants().stream()
+                        .filter(invariant -> !invariant.isForAbsence())
                         .flatMap(invariant -> invariant.use().constraints().stream())
                         .map(constraint -> SchemaLimits.sentence(constraint.fallbackMessage()))
                         .distinct()

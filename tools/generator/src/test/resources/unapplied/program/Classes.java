@@ -1,0 +1,48 @@
+package program;
+
+import io.doudou.service.*;
+import jakarta.annotation.security.*;
+import jakarta.validation.constraints.*;
+import org.springframework.security.access.prepost.PreAuthorize;
+import org.springframework.web.bind.annotation.*;
+import library.Loans;
+import org.springframework.cache.annotation.CacheEvict;
+import org.springframework.security.access.annotation.Secured;
+
+interface Classes {
+    @Secured("admin") class Plain implements Loans { // ! @Secured
+        @RolesAllowed("admin") public void deleteLoan( // ! put @RolesAllowed on the interface Loans
+                @Min(2) long book) {} // ? put @Min on the interface Loans
+
+        @CacheEvict void forget() {} // ? @CacheEvict
+    }
+
+    class Repeating implements Loans {
+        @RolesAllowed("librarian") public void deleteLoan(@Min(1) long book) {}
+    }
+
+    class Parent {
+        @PreAuthorize("denyAll") public void deleteLoan(long book) {} // ! @PreAuthorize
+    }
+
+    class Child extends Parent implements Loans {}
+
+    @RestController
+    class Bean implements Loans {
+        @CacheEvict @DeleteMapping public void deleteLoan(@RequestParam long book) {}
+
+        @PreAuthorize("denyAll") public void onlyForSpring() {}
+    }
+
+    @org.springframework.stereotype.Service
+    class GuardedBean implements Loans {
+        @PreAuthorize("denyAll") public void deleteLoan(long book) {} // ? the bean's container may check this
+    }
+
+    @HandledElsewhere(PreAuthorize.class)
+    class FromFactory implements Loans {
+        @PreAuthorize("denyAll") public void deleteLoan(long book) {}
+    }
+
+    @Secured("admin") class Unrelated {}
+}
