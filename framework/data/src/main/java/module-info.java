@@ -7,6 +7,9 @@ module io.doudou.data {
     exports io.doudou.data.outbox;
     exports io.doudou.data.schema;
 
+    // JDBC drivers create its factories by reflection.
+    opens io.doudou.data.socket;
+
     requires transitive io.doudou.core;
     requires transitive jakarta.persistence;
     requires transitive java.sql;
@@ -17,6 +20,8 @@ module io.doudou.data {
     requires static com.h2database;
     // Only programs with SQLite have it.
     requires static org.xerial.sqlitejdbc;
+    // Only programs with MySQL have it.
+    requires static mysql.connector.j;
     // For the JUnit extension in users' tests.
     requires static org.junit.jupiter.api;
 

@@ -13,6 +13,7 @@ final class Outages {
     /** By name, because some are in modules that a program need not have. */
     private static final Set<String> EXCEPTIONS =
             Set.of(
+                    "io.doudou.data.OutcomeUnknown",
                     "java.net.SocketException",
                     "java.net.SocketTimeoutException",
                     "java.net.UnknownHostException",
@@ -43,7 +44,7 @@ final class Outages {
         return switch (failure) {
             case Unreachable _, Unknown _ -> true;
             case Fault fault -> STATUSES.contains(fault.status());
-            case Answered answered -> STATUSES.contains(answered.fault().status());
+            case Answered answered when STATUSES.contains(answered.fault().status()) -> true;
             default -> isListed(failure.getClass());
         };
     }

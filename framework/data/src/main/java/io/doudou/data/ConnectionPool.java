@@ -13,6 +13,8 @@ import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
 
 /**
  * HikariCP's pool, protected from interrupts. Thread-safe.
@@ -27,6 +29,8 @@ final class ConnectionPool implements AutoCloseable {
     /** Bound while the pool resets a connection, after which it would lend even a broken one. */
     private static final ScopedValue<Boolean> RESETTING = ScopedValue.newInstance();
 
+    private final ScopedValue<Boolean> mayUseReserve = ScopedValue.newInstance();
+    private final ReservePool reserve;
     private final HikariDataSource source;
     private final HikariPool pool;
     private final RetryingConnector connector;
@@ -36,6 +40,7 @@ final class ConnectionPool implements AutoCloseable {
         config.setExceptionOverride(new Evictions());
         this.source = new HikariDataSource(config);
         this.pool = (HikariPool) source.getHikariPoolMXBean();
+        this.reserve = new ReservePool(config, pool);
         this.connector = connector;
         this.dialect = dialect;
     }
@@ -47,7 +52,7 @@ final class ConnectionPool implements AutoCloseable {
      */
     Connection borrow() {
         try {
-            return take();
+            return mayUseReserve.isBound() && !isClosed() ? reserve.take() : take();
         } catch (SQLException timeout) {
             Interrupts.check();
             // The pool's own message says only that it waited.
@@ -61,6 +66,13 @@ final class ConnectionPool implements AutoCloseable {
                                     failure.getMessage()),
                     failure);
         }
+    }
+
+    /** Runs work that may borrow from the reserve. SQLite has one writer anyway. */
+    <T> T withReserve(Supplier<T> work) {
+        return dialect == Dialect.SQLITE
+                ? work.get()
+                : ScopedValue.where(mayUseReserve, true).call(work::get);
     }
 
     /** Without a timeout, the pool tests one connection at most. */
@@ -100,17 +112,19 @@ final class ConnectionPool implements AutoCloseable {
         }
     }
 
-    private static boolean giveBack(Connection connection) throws SQLException {
+    private boolean giveBack(Connection connection) throws SQLException {
+        reserve.endLoan(connection);
         Interrupts.deferring(connection::close);
         return true;
     }
 
     /** Closes a borrowed connection whose state is unknown, in place of {@link #release}. */
     void discard(Connection connection) {
+        var owner = Objects.requireNonNullElse(reserve.endLoan(connection), source);
         try {
             if (ConnectionProxy.target(connection) instanceof ProxyConnection pooled
                     && !pooled.isClosed()) {
-                source.evictConnection(pooled);
+                owner.evictConnection(pooled);
             } else {
                 connection.close();
             }
@@ -137,6 +151,7 @@ final class ConnectionPool implements AutoCloseable {
     /** Replaces all connections, each as soon as it is idle. */
     void renew() {
         pool.softEvictConnections();
+        reserve.renew();
     }
 
     List<Metric> metrics(String database) {
@@ -154,6 +169,7 @@ final class ConnectionPool implements AutoCloseable {
     @Override
     public void close() {
         connector.stop();
+        reserve.close();
         source.close();
     }
 

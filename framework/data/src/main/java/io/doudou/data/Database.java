@@ -9,6 +9,8 @@ import io.doudou.figure.Figure;
 import io.doudou.health.Check;
 import io.doudou.health.Resource;
 import io.doudou.option.Settings;
+import io.doudou.task.WorkerStatus;
+import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
 
 import org.jooq.DSLContext;
@@ -56,6 +58,10 @@ public final class Database implements Resource {
     private final TableWarnings warnings = new TableWarnings();
     private final SqliteInspection inspection;
     private final Ticker ticker = Ticker.system();
+    private final Workers workers = new Workers(ticker);
+    private final SilenceWatch silence;
+    private final FailoverWatch failover;
+    private final CallSiteWarnings callSiteWarnings = new CallSiteWarnings();
     private final Random jitter = new Random();
 
     private volatile @Nullable DSLContext jooq;
@@ -85,6 +91,9 @@ public final class Database implements Resource {
         this.commitTurns = new CommitTurns(address.url());
         this.driver = new DriverSource(address, current);
         this.memory = MemoryDatabase.keep(address);
+        this.silence = new SilenceWatch(driver, this::renewPool, workers, ticker);
+        this.failover = new FailoverWatch(driver, this::renewPool, workers, ticker);
+        driver.observe(this::watch);
         var connector = new RetryingConnector(driver, ticker);
         this.pool = pool(connector, dialect, connectionsMax, timeout);
         this.userRotation = new UserRotation(driver, pool, ticker);
@@ -185,6 +194,15 @@ public final class Database implements Resource {
         return new ConnectionPool(config, connector, dialect);
     }
 
+    private void watch(DriverSource.Login login) {
+        silence.add(login);
+        login.backend().ifPresent(backend -> failover.saw(backend.isReadOnly()));
+    }
+
+    private void renewPool() {
+        pool.renew();
+    }
+
     /** The SQL dialect of this database. */
     public Dialect dialect() {
         return dialect;
@@ -251,8 +269,8 @@ public final class Database implements Resource {
     /**
      * Runs the work in a transaction, which all DAO and jOOQ statements on this database and thread
      * join. Any exception rolls it back. Inside another transaction it uses a savepoint, so that a
-     * failure rolls back only the inner part, and {@code terms} is ignored. {@link Dao#stream}
-     * never joins.
+     * failure rolls back only the inner part; the settings of the outermost one apply, with a
+     * warning where they break {@code terms}. {@link Dao#stream} never joins.
      *
      * <p>A failed statement has no effect, so the work may catch its exception and go on. A
      * deadlock, a serialization failure, a timeout, a lost connection or an interrupt ends the
@@ -267,7 +285,7 @@ public final class Database implements Resource {
         var session = sessions.get();
         return session == null
                 ? new TransactionRun(this, terms, ticker, jitter).call(work)
-                : session.nested(work);
+                : session.nested(terms, work);
     }
 
     /**
@@ -301,7 +319,7 @@ public final class Database implements Resource {
             lent.close(true);
             return result;
         } catch (SQLException failure) {
-            throw failed(failure, lent.session());
+            throw lent.failed(failure);
         } finally {
             lent.close(false);
         }
@@ -399,9 +417,32 @@ public final class Database implements Resource {
     }
 
     /** Begins a transaction on a borrowed connection. */
-    Session begin(Connection borrowed, Transaction terms) {
-        return Session.begin(
-                borrowed, dialect, driver.isBehindPooler(), commitTurns, terms, ticker);
+    Session begin(Connection borrowed, ConnectionChanges changes, Transaction terms) {
+        return Session.begin(this, borrowed, changes, terms, ticker);
+    }
+
+    <T> T withReserve(Supplier<T> work) {
+        return pool.withReserve(work);
+    }
+
+    boolean isBehindPooler() {
+        return driver.isBehindPooler();
+    }
+
+    DriverLimits limits() {
+        return driver.limits();
+    }
+
+    SilenceWatch silence() {
+        return silence;
+    }
+
+    FailoverWatch failover() {
+        return failover;
+    }
+
+    CallSiteWarnings callSiteWarnings() {
+        return callSiteWarnings;
     }
 
     CommitTurns commitTurns() {
@@ -436,7 +477,12 @@ public final class Database implements Resource {
             // The idle connections in the pool are usually broken as well.
             pool.renew();
         }
-        return session == null ? Failures.outsideTransaction(failure) : session.failed(failure);
+        if (session != null) {
+            return session.failed(failure);
+        }
+        return failover.explains(failure)
+                ? Failures.ofReadOnlyServer(failure)
+                : Failures.outsideTransaction(failure);
     }
 
     /** Runs a query, and retries it once if its connection is lost outside a transaction. */
@@ -448,7 +494,10 @@ public final class Database implements Resource {
         }
     }
 
-    /** The health check, which tests whether the database responds. */
+    /**
+     * The health check, which tests whether the database responds, and has not stopped taking
+     * writes.
+     */
     @Override
     public List<Check> checks() {
         return List.of(Check.ping(name.isEmpty() ? "database" : "database " + name, this::ping));
@@ -461,15 +510,25 @@ public final class Database implements Resource {
         return Figure.listOf(pool.metrics(name));
     }
 
+    /** The workers that watch for silent connections and for a failover. */
+    @Override
+    public List<WorkerStatus> workers() {
+        return workers.statuses();
+    }
+
     void ping() throws SQLException {
         var refusal = driver.refusedLogin();
         if (refusal.isPresent() && pool.isEmpty()) {
             // The check would time out before the pool does, and hide the cause.
             throw refusal.get();
         }
+        failover.requireWritable();
         var connection = pool.borrow();
-        try (var statement = connection.createStatement()) {
-            statement.execute("select 1");
+        try (var statement = connection.createStatement();
+                var row = statement.executeQuery(failover.question())) {
+            if (row.next() && row.getBoolean(1)) {
+                failover.saw(true);
+            }
         } finally {
             pool.release(connection);
         }
@@ -483,6 +542,7 @@ public final class Database implements Resource {
     /** Closes all connections; running statements fail. */
     @Override
     public void close() {
+        workers.close();
         userRotation.close();
         pool.close();
         memory.close();

@@ -131,9 +131,10 @@ public record DatabaseAddress(String url, String user, String password) {
     private Connection open(ClassLoader drivers) throws SQLException {
         for (var driver : ServiceLoader.load(Driver.class, drivers)) {
             if (driver.acceptsURL(url)) {
-                var connection = driver.connect(url, credentials());
+                var limits = new DriverLimits(url);
+                var connection = driver.connect(url, limits.forLogin(credentials()));
                 if (connection != null) {
-                    return connection;
+                    return limits.endLogin(connection);
                 }
             }
         }

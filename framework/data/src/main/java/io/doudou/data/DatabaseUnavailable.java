@@ -6,8 +6,8 @@ import io.doudou.fault.Fault;
 import org.jspecify.annotations.Nullable;
 
 /**
- * No connection was available, or it was lost and the transaction was rolled back. Nothing was
- * changed, so the operation can be retried.
+ * No connection was available, it was lost and the transaction was rolled back, or the server is
+ * read-only, as during a failover. Nothing was changed, so the operation can be retried.
  */
 @Api
 public final class DatabaseUnavailable extends DatabaseException {

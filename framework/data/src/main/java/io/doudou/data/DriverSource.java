@@ -2,17 +2,25 @@ package io.doudou.data;
 
 import com.zaxxer.hikari.util.DriverDataSource;
 
+import io.doudou.data.socket.WatchedSocket;
+import io.doudou.data.socket.WatchedSockets;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.PrintWriter;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.NoRouteToHostException;
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -22,12 +30,14 @@ final class DriverSource implements DataSource {
     private static final Logger LOG = System.getLogger(DriverSource.class.getName());
 
     private final DatabaseAddress address;
+    private final DriverLimits limits;
     private final DataSource driver;
     private final RotatingLogin login;
     private final @Nullable SqliteConnections sqlite;
     private final AtomicBoolean isVersionChecked = new AtomicBoolean();
 
     private volatile boolean isBehindPooler;
+    private volatile Consumer<Login> observer = _ -> {};
 
     /** Guarded by this. */
     private boolean isRecovered;
@@ -42,6 +52,7 @@ final class DriverSource implements DataSource {
                 new RotatingLogin(
                         address, MemoryDatabase.isInMemory(address) ? () -> address : current);
         this.address = address;
+        this.limits = new DriverLimits(address.url());
         this.driver = driver(address);
         this.sqlite =
                 Dialect.ofUrl(address.url()) == Dialect.SQLITE
@@ -50,7 +61,9 @@ final class DriverSource implements DataSource {
     }
 
     private static DataSource driver(DatabaseAddress address) {
-        var properties = address.credentials();
+        var limits = new DriverLimits(address.url());
+        var properties = limits.forLogin(address.credentials());
+        limits.addSocketFactory(properties);
         if (Dialect.ofUrl(address.url()) == Dialect.POSTGRES) {
             PostgresDriver.addSavepoints(properties);
         }
@@ -69,7 +82,31 @@ final class DriverSource implements DataSource {
         if (sqlite != null) {
             return sqlite.open(this::connect);
         }
-        return H2File.isFile(address.url()) ? connectToH2File() : connect();
+        if (limits.dialect().isEmbedded()) {
+            return H2File.isFile(address.url()) ? connectToH2File() : connect();
+        }
+        var opened = logIn();
+        observer.accept(opened);
+        return opened.connection();
+    }
+
+    /** Tells the observer of each connection that {@link #getConnection} opens to a server. */
+    void observe(Consumer<Login> added) {
+        observer = added;
+    }
+
+    /** Opens a connection to a server. */
+    Login logIn() throws SQLException {
+        try (var sockets = WatchedSockets.capture()) {
+            var connection = connect();
+            try {
+                var backend = Backend.of(connection, limits.dialect());
+                return new Login(limits.endLogin(connection), sockets.socket(), backend);
+            } catch (SQLException failure) {
+                connection.close();
+                throw failure;
+            }
+        }
     }
 
     /** Further connections wait until the first has checked the file. */
@@ -109,7 +146,21 @@ final class DriverSource implements DataSource {
     }
 
     private Connection open(DatabaseAddress at) throws SQLException {
-        return (at.equals(address) ? driver : driver(at)).getConnection();
+        try {
+            return (at.equals(address) ? driver : driver(at)).getConnection();
+        } catch (SQLException failure) {
+            boolean isSilence =
+                    Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
+                            .anyMatch(
+                                    cause ->
+                                            cause instanceof SocketTimeoutException
+                                                    || cause instanceof NoRouteToHostException);
+            throw isSilence ? new NoResponse(address, failure) : failure;
+        }
+    }
+
+    DriverLimits limits() {
+        return limits;
     }
 
     RotatingLogin login() {
@@ -164,5 +215,23 @@ final class DriverSource implements DataSource {
     @Override
     public boolean isWrapperFor(Class<?> type) throws SQLException {
         return driver.isWrapperFor(type);
+    }
+
+    /** A new connection to a server, with its two ends as far as they are known. */
+    record Login(Connection connection, Optional<WatchedSocket> socket, Optional<Backend> backend)
+            implements AutoCloseable {
+
+        @Override
+        public void close() throws SQLException {
+            connection.close();
+        }
+    }
+
+    /** The server has neither accepted nor refused a login. */
+    static final class NoResponse extends SQLException {
+
+        private NoResponse(DatabaseAddress address, SQLException cause) {
+            super(address + " does not respond: " + cause.getMessage(), "08001", cause);
+        }
     }
 }

@@ -28,6 +28,27 @@ final class Failures {
     /** The SQL state of a broken connection to an H2 server. */
     private static final String H2_BROKEN = "90067";
 
+    /**
+     * The SQL states with which PostgreSQL closes the connection of an idle or long transaction.
+     */
+    private static final Set<String> POSTGRES_CLOSED = Set.of("25P03", "25P04");
+
+    /** MariaDB's error code for a killed connection, and MySQL's for one that was idle too long. */
+    private static final Set<Integer> MYSQL_CLOSED = Set.of(1927, 4031);
+
+    /** The SQL state of a statement that was cancelled, as by {@code statement_timeout}. */
+    private static final String CANCELLED = "57014";
+
+    /** The error codes of {@code max_statement_time} and {@code max_execution_time}. */
+    private static final Set<Integer> MYSQL_TIMEOUTS = Set.of(1969, 3024);
+
+    private static final String POSTGRES_READ_ONLY = "25006";
+
+    /** MySQL's error code for a statement that an option forbids, which the message names. */
+    private static final int MYSQL_OPTION_PREVENTS = 1290;
+
+    private static final Set<Integer> INNODB_READ_ONLY = Set.of(1836, 1874);
+
     static final int MYSQL_LOCK_TIMEOUT = 1205;
 
     /**
@@ -139,7 +160,30 @@ final class Failures {
     /** Whether the connection is gone, and others of the pool may be. */
     static boolean isConnectionLost(SQLException failure) {
         var state = state(failure);
-        return state.startsWith("08") || state.startsWith("57P") || state.equals(H2_BROKEN);
+        return state.startsWith("08")
+                || state.startsWith("57P")
+                || state.equals(H2_BROKEN)
+                || POSTGRES_CLOSED.contains(state)
+                || MYSQL_CLOSED.contains(failure.getErrorCode());
+    }
+
+    /** Whether a read-only server fails so. On PostgreSQL, a read-only transaction does too. */
+    static boolean isOfReadOnlyServer(SQLException failure, Dialect dialect) {
+        return switch (dialect) {
+            case POSTGRES -> state(failure).equals(POSTGRES_READ_ONLY);
+            case MARIADB, MYSQL ->
+                    INNODB_READ_ONLY.contains(failure.getErrorCode())
+                            || (failure.getErrorCode() == MYSQL_OPTION_PREVENTS
+                                    && String.valueOf(failure.getMessage()).contains("read-only"));
+            case H2, SQLITE -> false;
+        };
+    }
+
+    static DatabaseUnavailable ofReadOnlyServer(SQLException failure) {
+        return new DatabaseUnavailable(
+                "the database server is read-only, as a replica is, or a former primary: "
+                        + failure.getMessage(),
+                failure);
     }
 
     private static StatementRefused refused(SQLException failure) {
@@ -149,6 +193,9 @@ final class Failures {
                 || CONFLICT_CODES.contains(failure.getErrorCode())
                 || isOfSqlite(message, "BUSY")) {
             return new TransactionConflict(message, failure);
+        }
+        if (state.equals(CANCELLED) || MYSQL_TIMEOUTS.contains(failure.getErrorCode())) {
+            return new StatementTimedOut(message, failure);
         }
         if (state.startsWith("23") || isOfSqlite(message, "CONSTRAINT")) {
             return new ConstraintViolated(

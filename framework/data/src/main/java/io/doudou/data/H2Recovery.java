@@ -55,6 +55,12 @@ final class H2Recovery {
                         .map(store::<Object, Object>openMap)
                         .toList();
         if (maps.stream().mapToLong(MVMap::sizeAsLong).sum() > ENTRIES_MAX) {
+            LOG.log(
+                    Level.WARNING,
+                    "the H2 file has over {0} rows and index entries, too many to check at each"
+                            + " start, so a crash can leave a part of a transaction in it: use a"
+                            + " database server",
+                    ENTRIES_MAX);
             return;
         }
         long count = maps.stream().mapToLong(H2Recovery::repair).sum();

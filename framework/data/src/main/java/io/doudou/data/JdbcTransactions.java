@@ -10,6 +10,8 @@ sealed interface JdbcTransactions permits NestedJdbcTransactions, OutermostJdbcT
     /** The transaction that statements belong to; null in auto-commit mode. */
     @Nullable Session session();
 
+    ConnectionChanges changes();
+
     void setAutoCommit(boolean isOn) throws SQLException;
 
     void setReadOnly(boolean isOn) throws SQLException;

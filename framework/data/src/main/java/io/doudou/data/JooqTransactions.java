@@ -26,7 +26,7 @@ record JooqTransactions(Database database) implements TransactionProvider {
             database.sessions().enter(session);
             context.transaction(new Ends(leaving(outermost::commit), leaving(outermost::rollBack)));
         } else {
-            var nested = session.nest();
+            var nested = session.nest(terms(context.properties()));
             context.transaction(new Ends(nested::commit, nested::rollBack));
         }
         // jOOQ made this copy for the transaction, and other threads may use it.

@@ -37,6 +37,7 @@ final class LentConnection implements InvocationHandler {
     private final IdentityHashMap<Savepoint, Integer> savepoints = new IdentityHashMap<>(0);
 
     private boolean closed;
+    private boolean isNestedReadOnly;
 
     private LentConnection(Database database, Connection target, JdbcTransactions transactions) {
         this.database = database;
@@ -73,6 +74,19 @@ final class LentConnection implements InvocationHandler {
         return transactions.session();
     }
 
+    private boolean isNested() {
+        return transactions instanceof NestedJdbcTransactions;
+    }
+
+    /** Translates the failure of the code that had the loan. */
+    RuntimeException failed(SQLException failure) {
+        return session() == null
+                        && transactions.changes().isReadOnlyWanted()
+                        && Failures.isOfReadOnlyServer(failure, dialect())
+                ? Failures.outsideTransaction(failure)
+                : database.failed(failure, session());
+    }
+
     /** Ends the loan, and commits or rolls back a transaction that the code has left open. */
     void close(boolean hasSucceeded) {
         if (!closed) {
@@ -88,7 +102,7 @@ final class LentConnection implements InvocationHandler {
 
     /** Ends the loan without knowing whether the code has succeeded, so it commits nothing. */
     void release() {
-        boolean isNested = transactions instanceof NestedJdbcTransactions;
+        boolean isNested = isNested();
         var session = session();
         if (!closed && !isNested && session != null && session.isUsed()) {
             LOG.log(
@@ -133,7 +147,15 @@ final class LentConnection implements InvocationHandler {
         requireOpen();
         switch (method.getName()) {
             case "setAutoCommit" -> transactions.setAutoCommit((boolean) argument(arguments));
-            case "setReadOnly" -> transactions.setReadOnly((boolean) argument(arguments));
+            case "setReadOnly" -> {
+                boolean isOn = (boolean) argument(arguments);
+                transactions.setReadOnly(isOn);
+                isNestedReadOnly = isOn && isNested();
+            }
+            case "setSchema", "setCatalog" -> {
+                transactions.changes().beforeSetting(SessionSettings.SCHEMA, isNested());
+                forward(target, method, arguments);
+            }
             case "setTransactionIsolation" -> transactions.setIsolation((int) argument(arguments));
             case "commit" -> transactions.commit();
             case "rollback" -> {
@@ -209,12 +231,46 @@ final class LentConnection implements InvocationHandler {
             if (!sql.isEmpty() && hasStatement(sql, SqlEffect::mayBeginTransaction)) {
                 transactions.suspectTransaction();
             }
+            noteChanges(sql);
             return;
         }
         session.beforeStatement();
         refuseControl(sql);
+        noteChanges(sql);
+        if (isNestedReadOnly && hasStatement(sql, SqlEffect::writes)) {
+            session.warnOfWrite();
+        }
         if (hasStatement(sql, each -> SqlEffect.commitsImplicitly(each, dialect()))) {
             session.committedImplicitly();
+        }
+    }
+
+    private void noteChanges(String sql) throws SQLException {
+        for (var each : SqlScript.statements(sql, dialect())) {
+            transactions.changes().before(each, isNested());
+        }
+    }
+
+    /**
+     * Runs statements. On an H2 file, their automatic commit waits for its {@link CommitTurns
+     * turn}.
+     */
+    @Nullable Object execute(String sql, Database.Work<@Nullable Object, Throwable> run)
+            throws Throwable {
+        if (!database.commitTurns().isNeeded()
+                || session() != null
+                || !target.getAutoCommit()
+                || !hasStatement(sql, SqlEffect::writes)
+                || hasStatement(sql, SqlEffect::mayBeginTransaction)) {
+            return run.call();
+        }
+        target.setAutoCommit(false);
+        try {
+            return run.call();
+        } finally {
+            // As in auto-commit mode, the entries of a batch that have succeeded stay.
+            Interrupts.deferring(
+                    () -> database.commitTurns().run(() -> target.setAutoCommit(true)));
         }
     }
 

@@ -51,6 +51,10 @@ record LentStatement(LentConnection connection, Statement statement, String sql)
                 return executeScript(
                         session, given, () -> connection.forward(statement, method, arguments));
             }
+            if (name.startsWith("execute")) {
+                return connection.execute(
+                        given, () -> connection.forward(statement, method, arguments));
+            }
         }
         return connection.forward(statement, method, arguments);
     }
@@ -92,7 +96,7 @@ record LentStatement(LentConnection connection, Statement statement, String sql)
         connection.beforeStatement(sql);
         var session = connection.session();
         if (session == null || !connection.needsSavepointForBatch(session)) {
-            return connection.forward(statement, method, null);
+            return connection.execute(sql, () -> connection.forward(statement, method, null));
         }
         try {
             return session.nested(() -> connection.forward(statement, method, null));

@@ -22,6 +22,11 @@ final class NestedJdbcTransactions implements JdbcTransactions {
     }
 
     @Override
+    public ConnectionChanges changes() {
+        return session.changes();
+    }
+
+    @Override
     public void setAutoCommit(boolean isOn) {
         if (isOn) {
             end(true);
@@ -30,7 +35,7 @@ final class NestedJdbcTransactions implements JdbcTransactions {
         }
     }
 
-    /** The outermost transaction decides. */
+    /** The outermost transaction decides; {@link LentConnection} warns of writes. */
     @Override
     public void setReadOnly(boolean isOn) {}
 

@@ -14,6 +14,7 @@ final class OutermostJdbcTransactions implements JdbcTransactions {
 
     private final Database database;
     private final Connection borrowed;
+    private final ConnectionChanges changes;
 
     /** Runs from {@code setAutoCommit(false)} or the last commit or rollback. */
     private @Nullable Session session;
@@ -25,11 +26,17 @@ final class OutermostJdbcTransactions implements JdbcTransactions {
     OutermostJdbcTransactions(Database database, Connection borrowed) {
         this.database = database;
         this.borrowed = borrowed;
+        this.changes = new ConnectionChanges(database, borrowed);
     }
 
     @Override
     public @Nullable Session session() {
         return session;
+    }
+
+    @Override
+    public ConnectionChanges changes() {
+        return changes;
     }
 
     @Override
@@ -53,7 +60,7 @@ final class OutermostJdbcTransactions implements JdbcTransactions {
                     "this connection was taken before the transaction began, and cannot begin"
                             + " another: call database.jdbc inside the transaction");
         }
-        enter(database.begin(borrowed, Transaction.PLAIN));
+        enter(database.begin(borrowed, changes, Transaction.PLAIN));
     }
 
     private void enter(Session begun) {
@@ -64,6 +71,7 @@ final class OutermostJdbcTransactions implements JdbcTransactions {
     @Override
     public void setReadOnly(boolean isOn) throws SQLException {
         borrowed.setReadOnly(isOn);
+        changes.wantReadOnly(isOn);
     }
 
     @Override
@@ -100,7 +108,7 @@ final class OutermostJdbcTransactions implements JdbcTransactions {
             end(commits);
         } finally {
             // Also after a failed rollback, so that no later statement commits itself.
-            enter(Session.following(borrowed, database.dialect(), database.commitTurns()));
+            enter(Session.following(database, borrowed, changes));
         }
     }
 
@@ -123,7 +131,7 @@ final class OutermostJdbcTransactions implements JdbcTransactions {
             }
             end(hasSucceeded);
         } finally {
-            if (isReusable) {
+            if (isReusable && changes.undo()) {
                 database.release(borrowed);
             } else {
                 database.discard(borrowed);

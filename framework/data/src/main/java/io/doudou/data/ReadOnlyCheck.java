@@ -10,9 +10,13 @@ record ReadOnlyCheck(Dialect dialect) implements StatementListener {
 
     @Override
     public Run begin(Execution execution) throws SQLException {
-        if (SqlScript.statements(execution.sql(), dialect).stream().anyMatch(SqlEffect::writes)) {
+        if (writes(execution.sql(), dialect)) {
             throw new SQLException("cannot write or lock in a read-only transaction", READ_ONLY);
         }
         return _ -> {};
+    }
+
+    static boolean writes(String sql, Dialect dialect) {
+        return SqlScript.statements(sql, dialect).stream().anyMatch(SqlEffect::writes);
     }
 }

@@ -83,6 +83,7 @@ final class RetryingConnector implements DataSource {
 
     private static boolean isOutage(SQLException failure) {
         return NOT_READY.equals(failure.getSQLState())
+                || failure instanceof DriverSource.NoResponse
                 || Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
                         .anyMatch(
                                 cause ->

@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import io.doudou.data.Transaction.Isolation;
 import io.doudou.fault.Cancelled;
 import io.doudou.time.Ticker;
 
@@ -27,6 +28,9 @@ final class Session {
 
     private static final Logger LOG = System.getLogger(Session.class.getName());
 
+    private final Database database;
+    private final Transaction terms;
+    private final ConnectionChanges changes;
     private final Dialect dialect;
     private final CommitTurns turns;
 
@@ -47,20 +51,27 @@ final class Session {
 
     private @Nullable SQLException noted;
     private int depth;
+    private int readOnlyParts;
+    private int isolationLevel;
     private int implicitCommits;
     private boolean isUsed;
     private boolean isReusable = true;
     private volatile boolean isOpen = true;
 
     private Session(
+            Database database,
             Connection borrowed,
-            Dialect dialect,
-            CommitTurns turns,
+            ConnectionChanges changes,
             Transaction terms,
             Ticker ticker) {
         this.borrowed = borrowed;
-        this.turns = turns;
-        this.dialect = dialect;
+        this.database = database;
+        this.terms = terms;
+        this.changes = changes;
+        this.turns = database.commitTurns();
+        this.dialect = database.dialect();
+        this.isolationLevel =
+                terms.isolation().map(Isolation::level).orElse(Connection.TRANSACTION_NONE);
         this.hasSavepoints = !terms.isReadOnly() || dialect != Dialect.MYSQL;
         this.limit =
                 terms.limit()
@@ -75,18 +86,17 @@ final class Session {
 
     /** Begins a transaction. The pool undoes its settings when it gets the connection back. */
     static Session begin(
+            Database database,
             Connection borrowed,
-            Dialect dialect,
-            boolean isBehindPooler,
-            CommitTurns turns,
+            ConnectionChanges changes,
             Transaction terms,
             Ticker ticker) {
         try {
             borrowed.setAutoCommit(false);
-            if (terms.isReadOnly() && !dialect.isEmbedded()) {
+            if (terms.isReadOnly() && !database.dialect().isEmbedded()) {
                 borrowed.setReadOnly(true);
             }
-            if (terms.isolation().isPresent() && isBehindPooler) {
+            if (terms.isolation().isPresent() && database.isBehindPooler()) {
                 PostgresPooler.isolate(borrowed, terms.isolation().get());
             } else if (terms.isolation().isPresent()) {
                 borrowed.setTransactionIsolation(terms.isolation().get().level());
@@ -94,12 +104,12 @@ final class Session {
         } catch (SQLException failure) {
             throw Failures.inTransaction(failure);
         }
-        return new Session(borrowed, dialect, turns, terms, ticker);
+        return new Session(database, borrowed, changes, terms, ticker);
     }
 
     /** The transaction that JDBC begins on a connection when the one before has ended. */
-    static Session following(Connection borrowed, Dialect dialect, CommitTurns turns) {
-        return new Session(borrowed, dialect, turns, Transaction.PLAIN, Ticker.system());
+    static Session following(Database database, Connection borrowed, ConnectionChanges changes) {
+        return new Session(database, borrowed, changes, Transaction.PLAIN, Ticker.system());
     }
 
     /** Whether the transaction has not ended yet. Called by any thread. */
@@ -124,7 +134,40 @@ final class Session {
 
     /** The connection for the program's statements. */
     Connection connection() {
-        return connection;
+        return readOnlyParts == 0 || terms.isReadOnly()
+                ? connection
+                : ConnectionProxy.of(connection, this::checkReadOnly);
+    }
+
+    private StatementListener.Run checkReadOnly(StatementListener.Execution execution) {
+        if (readOnlyParts > 0 && ReadOnlyCheck.writes(execution.sql(), dialect)) {
+            warnOfWrite();
+        }
+        return _ -> {};
+    }
+
+    void warnOfWrite() {
+        database.callSiteWarnings()
+                .warn(
+                        "a nested read-only transaction writes or locks rows, which only the"
+                                + " outermost transaction can prevent: remove the statement, or"
+                                + " readOnly()");
+    }
+
+    ConnectionChanges changes() {
+        return changes;
+    }
+
+    /** JDBC's constant for the level in effect. */
+    int isolationLevel() {
+        try {
+            if (isolationLevel == Connection.TRANSACTION_NONE) {
+                isolationLevel = borrowed.getTransactionIsolation();
+            }
+            return isolationLevel;
+        } catch (SQLException failure) {
+            throw failed(failure);
+        }
     }
 
     /** As {@link #requireActive}, where a statement follows. */
@@ -154,7 +197,18 @@ final class Session {
     /** Translates the failure of a statement, after it has {@linkplain #note noted} it. */
     RuntimeException failed(SQLException failure) {
         note(failure);
-        return abortion == null ? Failures.inTransaction(failure) : abortion.get();
+        if (abortion != null) {
+            return abortion.get();
+        }
+        return isOfReadOnlyServer(failure)
+                ? Failures.ofReadOnlyServer(failure)
+                : Failures.inTransaction(failure);
+    }
+
+    private boolean isOfReadOnlyServer(SQLException failure) {
+        return !terms.isReadOnly()
+                && !changes.isReadOnlyWanted()
+                && database.failover().explains(failure);
     }
 
     /** Aborts the transaction if it cannot go on after this failure of a statement. */
@@ -213,7 +267,12 @@ final class Session {
 
     /** Runs work under a savepoint, so that its failure rolls back only its own changes. */
     <T extends @Nullable Object, X extends Throwable> T nested(Database.Work<T, X> work) throws X {
-        var part = nest();
+        return nested(Transaction.PLAIN, work);
+    }
+
+    <T extends @Nullable Object, X extends Throwable> T nested(
+            Transaction wanted, Database.Work<T, X> work) throws X {
+        var part = nest(wanted);
         T result;
         try {
             result = work.call();
@@ -227,9 +286,14 @@ final class Session {
 
     /** Begins a nested transaction. */
     Nested nest() {
+        return nest(Transaction.PLAIN);
+    }
+
+    Nested nest(Transaction wanted) {
         beforeStatement();
+        NestedTerms.check(wanted, terms, this, database.callSiteWarnings());
         try {
-            return new Nested(hasSavepoints ? borrowed.setSavepoint() : null);
+            return new Nested(hasSavepoints ? borrowed.setSavepoint() : null, wanted.isReadOnly());
         } catch (SQLException failure) {
             throw failed(failure);
         }
@@ -255,7 +319,9 @@ final class Session {
                 Interrupts.shielding(borrowed::commit);
             }
         } catch (SQLException failure) {
-            throw Failures.ofCommit(failure);
+            throw isOfReadOnlyServer(failure)
+                    ? Failures.ofReadOnlyServer(failure)
+                    : Failures.ofCommit(failure);
         }
         end();
     }
@@ -319,8 +385,10 @@ final class Session {
         private final int level = ++depth;
         private final int actionsBefore = actions();
         private final int implicitCommitsBefore = implicitCommits;
+        private final int readOnlyPartsBefore = readOnlyParts;
 
-        private Nested(@Nullable Savepoint savepoint) {
+        private Nested(@Nullable Savepoint savepoint, boolean isReadOnly) {
+            readOnlyParts += isReadOnly ? 1 : 0;
             this.savepoint = savepoint;
         }
 
@@ -351,6 +419,7 @@ final class Session {
             if (depth != level) {
                 abort("a nested transaction was ended while another one ran inside it", null);
             }
+            readOnlyParts = readOnlyPartsBefore;
             depth = Math.min(depth, level - 1);
         }
 

@@ -4,10 +4,12 @@ import io.doudou.api.Api;
 
 import org.jspecify.annotations.Nullable;
 
-/** The database rejected a statement. A retry rarely helps, except after a conflict. */
+/**
+ * The database rejected a statement. A retry rarely helps, except after a conflict or a timeout.
+ */
 @Api
 public sealed class StatementRefused extends DatabaseException
-        permits ConstraintViolated, TransactionConflict, ValueOutOfRange {
+        permits ConstraintViolated, StatementTimedOut, TransactionConflict, ValueOutOfRange {
 
     public StatementRefused(String message, @Nullable Throwable cause) {
         super(message, cause);

@@ -40,6 +40,13 @@ public final class Databases {
         };
     }
 
+    /** A new database on MariaDB or MySQL, for a user whom {@code read_only} binds. */
+    public static String ofPlainUser(DatabaseServer server) {
+        server.execute("create user shop@'127.0.0.1'");
+        server.execute("grant all on `test%`.* to shop@'127.0.0.1'");
+        return server.newDatabase().replace("user=root", "user=shop");
+    }
+
     private static synchronized DatabaseServer server(Dialect dialect) {
         return SERVERS.computeIfAbsent(
                 dialect,

@@ -221,6 +221,27 @@ class FailuresTest {
         }
     }
 
+    @Tag("system")
+    @ParameterizedTest
+    @CsvSource({
+        "POSTGRES, set local statement_timeout = 50; select pg_sleep(60)",
+        "MARIADB, set statement max_statement_time = 0.05 for select sleep(60)",
+        "MYSQL, select /*+ max_execution_time(50) */ 1 from mysql.user where sleep(60)"
+    })
+    void theServersOwnTimeoutMayBeRetried(Dialect dialect, String sql) {
+        try (var database = Database.at(Databases.create(dialect))) {
+            assertThatExceptionOfType(StatementRefused.class)
+                    .isThrownBy(() -> database.transaction(() -> database.jooq().execute(sql)))
+                    .satisfies(refused -> assertThat(refused.fault().status()).isEqualTo(503));
+        }
+    }
+
+    @Test
+    void aTransactionThatTheServerEndedAsIdleMayBeRetried() {
+        assertThat(Failures.inTransaction(new SQLException("idle", "25P03")))
+                .isInstanceOf(DatabaseUnavailable.class);
+    }
+
     /** The server of the tests is older, and has other codes for this. */
     @ParameterizedTest
     @CsvSource({"1270, COERCIBLE, 400", "1270, IMPLICIT, 500", "3988, '', 400"})

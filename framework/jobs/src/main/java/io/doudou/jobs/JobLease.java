@@ -38,7 +38,7 @@ final class JobLease {
     private final RandomGenerator random;
     private final long startNanos;
 
-    /** When this node started, by the store's clock. Runs that were due earlier are skipped. */
+    /** When this node started, by the store's clock. Earlier times of a calendar are skipped. */
     private @Nullable Instant start;
 
     /** Identifies this node's next run. */
@@ -74,6 +74,11 @@ final class JobLease {
         var reading = store.read(name);
         var lease = reading.lease();
         var now = reading.now();
+        if (lease.equals(Lease.NEW) && isInterval(schedule, now)) {
+            // The first interval must outlast this node too.
+            store.replace(name, lease, new Lease("", now, now));
+            return Duration.ZERO;
+        }
         var pause = pause(lease, now);
         // It is this node's if the response to an earlier attempt was lost.
         if (pause.isPositive() && !lease.holder().equals(holder)) {
@@ -96,10 +101,20 @@ final class JobLease {
         if (!lease.holder().isEmpty() && now.isBefore(lease.heldUntil())) {
             return INTERVAL;
         }
-        var since = lease.activeAt().isAfter(start) ? lease.activeAt() : start;
+        var since =
+                isInterval(schedule, now) || lease.activeAt().isAfter(start)
+                        ? lease.activeAt()
+                        : start;
         return schedule.next(since)
                 .filter(due -> due.isBefore(now.plus(PAUSE_MAX)))
                 .map(due -> Duration.between(now, due))
                 .orElse(PAUSE_MAX);
+    }
+
+    /** Whether the next run moves with the moment that it counts from, which no calendar's does. */
+    private static boolean isInterval(Schedule schedule, Instant now) {
+        var next = schedule.next(now);
+        return next.isPresent()
+                && next.equals(schedule.next(now.plusMillis(1)).map(it -> it.minusMillis(1)));
     }
 }

@@ -56,6 +56,16 @@ class JobLeaseTest {
     }
 
     @Test
+    void anIntervalOutlastsTheNodesThatWaitForIt() {
+        var weekly = Schedule.every(Duration.ofDays(7));
+        for (int day = 0; day <= 21; day++) {
+            new Node("day " + day, weekly).poll();
+            storeClock.advance(Duration.ofDays(1));
+        }
+        assertThat(runs).containsExactly("day 7", "day 14", "day 21");
+    }
+
+    @Test
     void aRunIsNotLostWithTheResponseOfTheStore() {
         storeClock.advance(MINUTE);
         a.losesResponses = true;
@@ -138,8 +148,11 @@ class JobLeaseTest {
         private volatile boolean losesResponses;
 
         Node(String name) {
+            this(name, Schedule.cron("* * * * *", ZoneOffset.UTC));
+        }
+
+        Node(String name, Schedule schedule) {
             this.name = name;
-            var schedule = Schedule.cron("* * * * *", ZoneOffset.UTC);
             this.lease = new JobLease(this, "report", schedule, clock, new Random(name.hashCode()));
             poll();
         }

@@ -6,7 +6,8 @@ import java.time.Instant;
  * The stored state of a job. Its times are those of the store's clock, in whole milliseconds.
  *
  * @param holder identifies the run that has the lease; empty after its release
- * @param activeAt when the last run ended, or was last known to be running
+ * @param activeAt when the last run ended, or was last known to be running; before the first run,
+ *     when its interval began
  * @param heldUntil when the lease expires
  */
 public record Lease(String holder, Instant activeAt, Instant heldUntil) {

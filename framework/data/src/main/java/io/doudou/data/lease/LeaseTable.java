@@ -3,6 +3,7 @@ package io.doudou.data.lease;
 import io.doudou.data.ConstraintViolated;
 import io.doudou.data.Database;
 import io.doudou.data.DatabaseException;
+import io.doudou.data.Housekeeping;
 import io.doudou.data.StatementRefused;
 import io.doudou.data.TransactionConflict;
 import io.doudou.data.schema.RecordDescription;
@@ -92,7 +93,7 @@ final class LeaseTable implements LeaseStore, Resource {
         var sql =
                 "select `holder`, `active_at`, `held_until`, %s from `doudou_lease` where `job` = ?"
                         .formatted(now());
-        return database.jdbc(
+        return jdbc(
                 connection -> {
                     try (var query = connection.prepareStatement(quoted(sql))) {
                         query.setString(1, name);
@@ -149,7 +150,7 @@ final class LeaseTable implements LeaseStore, Resource {
     }
 
     private int execute(String sql, Object... values) {
-        return database.jdbc(
+        return jdbc(
                 connection -> {
                     try (var statement = connection.prepareStatement(quoted(sql))) {
                         for (int i = 0; i < values.length; i++) {
@@ -158,6 +159,10 @@ final class LeaseTable implements LeaseStore, Resource {
                         return statement.executeUpdate();
                     }
                 });
+    }
+
+    private <T> T jdbc(Database.Statement<T> work) {
+        return Housekeeping.withReserve(database, () -> database.jdbc(work));
     }
 
     private String quoted(String sql) {

@@ -4,8 +4,7 @@ import static java.util.stream.Collectors.joining;
 
 import io.doudou.data.Database;
 import io.doudou.data.Dialect;
-import io.doudou.data.Transaction;
-import io.doudou.data.Transaction.Isolation;
+import io.doudou.data.Housekeeping;
 
 import java.sql.Connection;
 import java.sql.PreparedStatement;
@@ -35,9 +34,8 @@ record OutboxSql(Database database) {
 
     /** Runs work in a transaction whose statements follow indexes. */
     <T> T transaction(Supplier<T> work) {
-        return database.transaction(
-                // Stricter levels take gap locks, which would block publishers.
-                Transaction.PLAIN.isolated(Isolation.READ_COMMITTED),
+        return Housekeeping.transaction(
+                database,
                 () -> {
                     if (database.dialect() == Dialect.POSTGRES) {
                         query(POSTGRES_PLANS, _ -> true);

@@ -5,12 +5,15 @@ import static org.assertj.core.api.Assertions.within;
 
 import io.doudou.data.Bounded;
 import io.doudou.data.Database;
+import io.doudou.data.DatabaseOptions;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
 import io.doudou.job.lease.Lease;
+import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -47,6 +50,21 @@ class LeaseTableTest {
     @EnumSource(names = {"MARIADB", "MYSQL", "POSTGRES"})
     void oneOfSeveralNodesGetsALeaseOnAServer(Dialect dialect) throws Exception {
         oneOfSeveralNodesGetsALease(dialect);
+    }
+
+    @Test
+    void aLeaseIsRenewedWhileTheWorkHoldsAllConnections() throws Exception {
+        var settings =
+                Settings.none()
+                        .with(DatabaseOptions.URL, Databases.create(Dialect.H2))
+                        .with(DatabaseOptions.CONNECTIONS_MAX, 1);
+        try (var database = Database.of(settings)) {
+            new LeaseTable(database).read("shop/report");
+            var holder =
+                    database.transaction(
+                            () -> Bounded.result(Bounded.started(attempt(database, "busy"))));
+            assertThat(holder).isEqualTo("busy");
+        }
     }
 
     /** Returns the holder if it got the lease, else an empty string. */

@@ -1,0 +1,171 @@
+package io.doudou.data;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+/**
+ * The settings that the program has changed on a borrowed connection, which must not reach its next
+ * borrower. The pool undoes only auto-commit, read-only mode and isolation level. Not thread-safe.
+ */
+final class ConnectionChanges {
+
+    private static final Logger LOG = System.getLogger(ConnectionChanges.class.getName());
+
+    /** The driver sets these, and a pooler would reset them to other values. */
+    private static final Set<String> POSTGRES_DRIVER_SETTINGS =
+            Set.of(
+                    SessionSettings.OTHER,
+                    "timezone",
+                    "datestyle",
+                    "application_name",
+                    "client_encoding");
+
+    private final Database database;
+    private final Connection borrowed;
+    private final List<String> undoing = new ArrayList<>();
+
+    private Database.Action<SQLException> undoInDriver = () -> {};
+    private boolean needsClosing;
+    private boolean isSchemaNoted;
+    private boolean isReadOnlyWanted;
+    private int statements;
+
+    /** The variables that were set by the only statement so far, outside of a transaction. */
+    private List<String> setAlone = List.of();
+
+    ConnectionChanges(Database database, Connection borrowed) {
+        this.database = database;
+        this.borrowed = borrowed;
+    }
+
+    /** Notes one statement of the program, before it runs. */
+    void before(String sql, boolean isInTransaction) throws SQLException {
+        var names = SessionSettings.changedBy(sql, database.dialect());
+        isReadOnlyWanted |= SessionSettings.asksForReadOnly(sql);
+        setAlone = ++statements == 1 && !isInTransaction ? names : List.of();
+        for (var name : names) {
+            beforeSetting(name, isInTransaction);
+        }
+    }
+
+    /** Notes the change of a variable, named as by {@link SessionSettings}. */
+    void beforeSetting(String name, boolean isInTransaction) throws SQLException {
+        if (database.isBehindPooler() && !isInTransaction) {
+            database.callSiteWarnings()
+                    .warn(
+                            "behind a pooler in transaction mode, a schema or variable that is set"
+                                + " outside of a transaction reaches other clients: set it inside"
+                                + " database.transaction");
+        }
+        var dialect = database.dialect();
+        if (dialect == Dialect.POSTGRES && !POSTGRES_DRIVER_SETTINGS.contains(name)) {
+            undoWith("reset " + dialect.quoted(name));
+        } else if (name.equals(SessionSettings.SCHEMA)) {
+            noteSchema(dialect);
+        } else {
+            // An embedded database may live in its only connection.
+            needsClosing |= !dialect.isEmbedded();
+        }
+    }
+
+    private void noteSchema(Dialect dialect) throws SQLException {
+        if (isSchemaNoted || dialect == Dialect.SQLITE) {
+            return;
+        }
+        isSchemaNoted = true;
+        // The drivers of MySQL and MariaDB call a database a catalog, unless the URL says
+        // otherwise.
+        var schema = borrowed.getSchema();
+        var catalog = schema == null ? borrowed.getCatalog() : null;
+        var name = Objects.requireNonNullElse(schema == null ? catalog : schema, "");
+        if (name.isEmpty()) {
+            needsClosing = true;
+        } else {
+            undoWith("use " + dialect.quoted(name));
+            // The driver keeps a copy of the name.
+            undoInDriver =
+                    schema == null
+                            ? () -> borrowed.setCatalog(name)
+                            : () -> borrowed.setSchema(name);
+        }
+    }
+
+    void undoWith(String sql) {
+        if (!undoing.contains(sql)) {
+            undoing.add(sql);
+        }
+    }
+
+    void wantReadOnly(boolean isWanted) {
+        isReadOnlyWanted = isWanted;
+    }
+
+    /** Whether the program has asked for read-only mode, so that a refused write is its mistake. */
+    boolean isReadOnlyWanted() {
+        return isReadOnlyWanted;
+    }
+
+    /** Behind a pooler, the server's connection goes to another client at the commit. */
+    void beforeLastCommit() throws SQLException {
+        if (!undoing.isEmpty() && database.isBehindPooler() && !database.isHeld()) {
+            // Deferred triggers may depend on the settings.
+            undoing.addFirst("set constraints all immediate");
+            Interrupts.shielding(this::execute);
+        }
+    }
+
+    /** Undoes the changes, after the last transaction; false if the connection must be closed. */
+    boolean undo() {
+        if (!setAlone.isEmpty() && keepsLoneSetting()) {
+            return true;
+        }
+        if (needsClosing || undoing.isEmpty()) {
+            return !needsClosing;
+        }
+        try {
+            Interrupts.deferring(
+                    () -> {
+                        borrowed.setAutoCommit(true);
+                        execute();
+                        undoInDriver.run();
+                    });
+            return true;
+        } catch (SQLException failure) {
+            LOG.log(Level.DEBUG, "a connection could not be reset, so it is closed", failure);
+            return false;
+        }
+    }
+
+    /**
+     * A lone {@code set} is meant for later calls, which works with one thread or one connection.
+     * It is kept, unless it may decide whose rows a call sees.
+     */
+    private boolean keepsLoneSetting() {
+        boolean isKept = setAlone.stream().noneMatch(SessionSettings::maySelectTenant);
+        database.callSiteWarnings()
+                .warn(
+                        "SQL that only changes a setting of the session "
+                                + (isKept
+                                        ? "applies to one connection of the pool, and to whichever"
+                                                + " call gets it"
+                                        : "has no effect on later calls")
+                                + ": put it into one transaction with the statements that need it,"
+                                + " or into the URL");
+        return isKept;
+    }
+
+    private void execute() throws SQLException {
+        try (var statement = borrowed.createStatement()) {
+            for (var sql : undoing) {
+                statement.execute(sql);
+            }
+        }
+        undoing.clear();
+    }
+}

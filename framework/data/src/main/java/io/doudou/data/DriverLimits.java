@@ -1,0 +1,106 @@
+package io.doudou.data;
+
+import io.doudou.data.socket.WatchedSockets;
+
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** The driver's settings that make each wait for a server end. Those in the URL take precedence. */
+record DriverLimits(String url, Dialect dialect) {
+
+    private static final int LOGIN_SECONDS = 10;
+
+    DriverLimits(String url) {
+        this(url, Dialect.ofUrl(url));
+    }
+
+    /** Limits connecting and logging in; {@link #endLogin} must follow. */
+    Properties forLogin(Properties properties) {
+        if (!dialect.isEmbedded()) {
+            int usual = dialect == Dialect.POSTGRES ? LOGIN_SECONDS : LOGIN_SECONDS * 1000;
+            var limit = parameter("connectTimeout").orElse(Integer.toString(usual));
+            properties.setProperty("connectTimeout", limit);
+            if (limitsReadsOfLogin()) {
+                properties.setProperty("socketTimeout", limit);
+            }
+        }
+        return properties;
+    }
+
+    /** Lifts the limit on reads, which would cut off long statements. */
+    Connection endLogin(Connection connection) throws SQLException {
+        if (limitsReadsOfLogin()) {
+            connection.setNetworkTimeout(Runnable::run, 0);
+        }
+        return connection;
+    }
+
+    private boolean limitsReadsOfLogin() {
+        return !hasReadLimit()
+                && switch (dialect) {
+                    case POSTGRES -> !mentions("loginTimeout");
+                    // A driver that connects again by itself would keep the limit.
+                    case MYSQL ->
+                            url.matches("jdbc:mysql://[^,?]*(\\?.*)?")
+                                    && !mentions("autoReconnect");
+                    // MariaDB's connectTimeout includes the login.
+                    case MARIADB, H2, SQLITE -> false;
+                };
+    }
+
+    /** Makes the driver use {@link WatchedSockets}, unless it has others or cannot load them. */
+    void addSocketFactory(Properties properties) {
+        if (dialect.isEmbedded()
+                || Stream.of("socketFactory", "socksProxyHost", "localSocket", "pipe")
+                        .anyMatch(this::mentions)) {
+            return;
+        }
+        try {
+            var loader = DriverManager.getDriver(url).getClass().getClassLoader();
+            var name =
+                    WatchedSockets.class.getPackageName()
+                            + (dialect == Dialect.MYSQL
+                                    ? ".WatchedMySqlSockets"
+                                    : ".WatchedSockets");
+            properties.setProperty("socketFactory", Class.forName(name, false, loader).getName());
+        } catch (SQLException | ClassNotFoundException | LinkageError unusable) {
+            // The first connection reports a missing driver, or that its socket is not watched.
+        }
+    }
+
+    /** Whether the URL says how long a read may take. */
+    boolean hasReadLimit() {
+        return mentions("socketTimeout");
+    }
+
+    /** Whether the URL asks for connections that cannot write. */
+    boolean asksForReadOnly() {
+        return url.matches(
+                "(?is).*(readOnly=true|read_only(=|%3D)(on|true|1)|targetServerType=(prefer)?(secondary|slave)).*");
+    }
+
+    /** Whether the URL sets this parameter of the driver or variable of the server. */
+    boolean mentions(String name) {
+        return url.contains(name)
+                && Pattern.compile("(?<!_)" + name + "(=|%3[Dd])").matcher(url).find();
+    }
+
+    private Optional<String> parameter(String name) {
+        return Pattern.compile("[?&(,]" + name + "=(\\d+)")
+                .matcher(url)
+                .results()
+                .map(found -> found.group(1))
+                .findFirst();
+    }
+
+    /** Without the URL, which may have a password. */
+    @Override
+    public String toString() {
+        return "the limits of the driver for " + dialect.product();
+    }
+}

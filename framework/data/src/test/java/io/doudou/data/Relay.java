@@ -1,0 +1,119 @@
+package io.doudou.data;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.URI;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A TCP proxy in front of a database server on this machine, which can fall silent or move. */
+public final class Relay implements AutoCloseable {
+
+    private static final InetAddress HOST = InetAddress.getLoopbackAddress();
+
+    private final ServerSocket listener = new ServerSocket(0, 200, HOST);
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger accepted = new AtomicInteger();
+    private final String url;
+
+    private volatile List<Integer> ports;
+
+    /** Leads to the server of this JDBC URL. */
+    public Relay(String direct) throws IOException {
+        int port = URI.create(direct.substring("jdbc:".length())).getPort();
+        this.ports = List.of(port);
+        this.url = direct.replace(":" + port + "/", ":" + listener.getLocalPort() + "/");
+        Thread.startVirtualThread(this::accept);
+    }
+
+    public String url() {
+        return url;
+    }
+
+    /** The number of connections so far. */
+    public int accepted() {
+        return accepted.get();
+    }
+
+    /** The open connections stay open, and pass on nothing any more. */
+    public void silenceOpen() {
+        silent.addAll(sockets);
+    }
+
+    /** New connections lead to these ports in turn; without any, they are silent. */
+    public void leadTo(Integer... others) {
+        ports = List.of(others);
+    }
+
+    /** Makes new connections silent, until the result is run. */
+    public Runnable silenceNew() {
+        var before = ports;
+        leadTo();
+        return () -> ports = before;
+    }
+
+    private void accept() {
+        while (!listener.isClosed()) {
+            try {
+                var client = listener.accept();
+                sockets.add(client);
+                var targets = ports;
+                int number = accepted.getAndIncrement();
+                if (!targets.isEmpty()) {
+                    connect(client, targets.get(number % targets.size()));
+                }
+            } catch (IOException closed) {
+                // The loop ends if it was the listener.
+            }
+        }
+    }
+
+    private void connect(Socket client, int port) {
+        try {
+            var server = new Socket(HOST, port);
+            sockets.add(server);
+            Thread.startVirtualThread(() -> copy(client, server));
+            Thread.startVirtualThread(() -> copy(server, client));
+        } catch (IOException down) {
+            close(client);
+        }
+    }
+
+    private void copy(Socket from, Socket to) {
+        var bytes = new byte[8192];
+        try {
+            to.setTcpNoDelay(true);
+            for (int count;
+                    (count = from.getInputStream().read(bytes)) >= 0 && !silent.contains(from); ) {
+                to.getOutputStream().write(bytes, 0, count);
+            }
+        } catch (IOException closed) {
+            // The same as the end of the stream.
+        }
+        if (!silent.contains(from)) {
+            close(from);
+            close(to);
+        }
+    }
+
+    private void close(Socket socket) {
+        sockets.remove(socket);
+        try {
+            socket.close();
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        listener.close();
+        sockets.forEach(this::close);
+    }
+}
