@@ -64,7 +64,7 @@ abstract class StoredQueuesContract {
         program.publish("a down", "a2", "b1", "a3");
         eventually(() -> stocked.size() == 4 && billed.contains("b1"));
         eventually(() -> program.queue("billing").status().failure().isPresent());
-        assertThat(program.queue("billing").backlog()).isEqualTo(3);
+        eventually(() -> program.queue("billing").backlog() == 3);
         assertThat(
                         program.count(
                                 "doudou_outbox_delivery where attempts > 0 and failure like"

@@ -5,6 +5,7 @@ import static org.jooq.impl.DSL.noCondition;
 
 import io.doudou.data.Bounded;
 import io.doudou.data.Database;
+import io.doudou.data.DatabaseOptions;
 import io.doudou.data.schema.Tables;
 import io.doudou.option.Settings;
 import io.doudou.testkit.JavaLauncher;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -80,7 +82,13 @@ class KilledH2Test {
         private static final long IDS_PER_WRITER = 100_000;
 
         public static void main(String[] arguments) {
-            var database = Database.of(Settings.none());
+            // H2 waits for the lock file of a killed process, and longer on a busy machine.
+            var database =
+                    Database.of(
+                            Settings.none()
+                                    .with(
+                                            DatabaseOptions.CONNECTION_TIMEOUT,
+                                            Duration.ofMinutes(1)));
             Tables.update(database, Posting.class);
             for (int writer = 0; writer < WRITERS; writer++) {
                 long first = (Long.parseLong(arguments[0]) * WRITERS + writer) * IDS_PER_WRITER;
