@@ -5,6 +5,7 @@ import io.doudou.call.Caller;
 
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The access rule of a route: which callers may use it. */
 @Api
@@ -51,9 +52,11 @@ public sealed interface Access {
     /**
      * One of several roles.
      *
-     * @param names of the roles
+     * @param names of the roles; {@code "a && b"} stands for both roles together
      */
     record Roles(Set<String> names) implements Access {
+
+        private static final String AND = " && ";
 
         public Roles {
             names = Set.copyOf(names);
@@ -62,7 +65,9 @@ public sealed interface Access {
         @Override
         public boolean allows(Caller caller) {
             for (var role : names) {
-                if (caller.hasRole(role)) {
+                if (role.contains(AND)
+                        ? Stream.of(role.split(AND, -1)).allMatch(caller::hasRole)
+                        : caller.hasRole(role)) {
                     return true;
                 }
             }

@@ -148,8 +148,9 @@ public final class LoginOptions {
 
     /**
      * Gives callers a role for each valid credential in their request: {@code bearer}, {@code
-     * basic}, or the location of an API key, such as {@code header:X-API-Key}. Turn it on when
-     * methods require a certain scheme; all credentials of a request are then verified.
+     * basic}, or the location of an API key, such as {@code header:X-API-Key}; and {@code
+     * scope:NAME} for each scope of a token. Turn it on when methods require a certain scheme; all
+     * credentials of a request are then verified.
      */
     public static final Option<Boolean> SCHEME_ROLES = Option.flag("GDD_LOGIN_SCHEME_ROLES", false);
 

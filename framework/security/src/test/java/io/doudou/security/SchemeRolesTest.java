@@ -3,10 +3,15 @@ package io.doudou.security;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.call.Caller;
+import io.doudou.http.Access;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
@@ -40,5 +45,44 @@ class SchemeRolesTest {
             var response = services.get(service, "/greet?times=1", headers.split(",", -1));
             assertThat(response.body()).contains(expected);
         }
+    }
+
+    @Test
+    void aRuleMayRequireSeveralKeysOrScopesTogether() throws Exception {
+        var settings =
+                Map.of(
+                        "GDD_LOGIN_SCHEME_ROLES",
+                        "true",
+                        "GDD_LOGIN_API_KEY_IN",
+                        "header X-App, header X-User",
+                        "GDD_LOGIN_API_KEYS",
+                        "shop:k1:scheme:app,ada:k2:scheme:user");
+        var rule =
+                Access.roles(
+                        "header:X-App && header:X-User && scheme:app && scheme:user",
+                        "scope:read && scope:admin");
+        try (var services = new Services()) {
+            var service = services.application(settings).serve(Who.routes().allowing(rule)).start();
+            var statuses = new ArrayList<Integer>();
+            for (var headers :
+                    List.of(
+                            "X-App,k1,X-User,k2",
+                            bearer(services, "admin read"),
+                            "X-App,k1",
+                            "X-App,k1,X-User,k1",
+                            bearer(services, "read"))) {
+                statuses.add(services.get(service, "/who", headers.split(",", -1)).statusCode());
+            }
+
+            assertThat(statuses).containsExactly(200, 200, 403, 403, 403);
+        }
+    }
+
+    private static String bearer(Services services, String scope) {
+        return "Authorization,Bearer "
+                + services.issuer()
+                        .token(
+                                Map.of("sub", "ada", "aud", "library", "scope", scope),
+                                Duration.ofHours(1));
     }
 }

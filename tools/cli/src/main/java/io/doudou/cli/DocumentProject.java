@@ -40,6 +40,26 @@ record DocumentProject(CommandContext context, Path document) {
         }
     }
 
+    /** Where the service does something other than its document says. */
+    static List<String> warnings(DocumentSources sources) {
+        var warnings = new ArrayList<>(sources.omissions());
+        var clamping =
+                sources.files().entrySet().stream()
+                        .filter(file -> file.getValue().contains("io.doudou.service.Clamped"))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (!clamping.isEmpty()) {
+            warnings.add(
+                    "integers beyond 64 bits are replaced by the nearest long in %s%s; to reject them, write format: int64 in the document, or delete @Clamped"
+                            .formatted(
+                                    clamping.getFirst(),
+                                    clamping.size() > 1
+                                            ? " and " + (clamping.size() - 1) + " more"
+                                            : ""));
+        }
+        return warnings;
+    }
+
     /** Writes the missing files, with example responses and tests. */
     void create(NewProject project) throws IOException {
         var root = context.resolve(project.folder()).normalize();
@@ -55,8 +75,8 @@ record DocumentProject(CommandContext context, Path document) {
         var ownTests = tests(root);
 
         project.create(context.folder(), context.terminal(), context.shell(), served::files);
-        sources.omissions().forEach(context.terminal()::warning);
-        Http.withTests(context.in(root), new ExampleLogins(sources.logins())).call();
+        warnings(sources).forEach(context.terminal()::warning);
+        Http.withTests(context.in(root), new ExampleLogins(sources)).call();
         if (project.hasDatabase()) {
             context.terminal()
                     .line(

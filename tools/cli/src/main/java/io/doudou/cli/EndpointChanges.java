@@ -92,6 +92,43 @@ final class EndpointChanges {
         return String.join(", ", endpoint.parameters().stream().map(Parameter::label).toList());
     }
 
+    /**
+     * An operation whose path and name both change looks like a removed one and a new one, so any
+     * new one may need the rule of a removed one.
+     *
+     * @param generated the endpoints as they were generated last time
+     * @param wanted as they are generated now
+     */
+    void compareRemoved(List<Endpoint> generated, List<Endpoint> wanted) {
+        var added = new ArrayList<>(after);
+        before.forEach(old -> added.removeAll(successors(old)));
+        for (var old : before) {
+            boolean hasOwnRule =
+                    generated.stream()
+                            .anyMatch(
+                                    it ->
+                                            it.method().equals(old.method())
+                                                    && !it.access().equals(old.access()));
+            boolean isRemoved =
+                    wanted.stream()
+                            .noneMatch(it -> isAt(it, old) || it.method().equals(old.method()));
+            var weaker =
+                    added.stream()
+                            .filter(it -> it.access().isWeakerThan(old.access()))
+                            .map(Endpoint::method)
+                            .toList();
+            if (hasOwnRule && !weaker.isEmpty() && isRemoved) {
+                risks.add(
+                        "%s: %s is no longer in the document, and has your %s; if it was renamed to %s, write the rule there"
+                                .formatted(
+                                        old.route(),
+                                        old.method(),
+                                        old.access(),
+                                        String.join(" or ", weaker)));
+            }
+        }
+    }
+
     /** The changes that the user must accept. */
     List<String> risks() {
         return List.copyOf(risks);

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 import javax.lang.model.SourceVersion;
 
@@ -53,6 +54,9 @@ final class OpenApiClientCommand implements Callable<Integer> {
 
     /** The file names of go-doudou's documents, which are the default for {@code -f}. */
     private static final String DEFAULT_DOCUMENTS = "*_openapi3.json";
+
+    /** Tells the interfaces of this release from those with {@link Detail#FORMER_READING}. */
+    private static final String TYPES_MARK = "// Has the types of Doudou 0.3.0";
 
     private final CommandContext context;
     private final Terminal terminal;
@@ -143,6 +147,10 @@ final class OpenApiClientCommand implements Callable<Integer> {
         var folder = module.sources().resolve(targetPackage.replace('.', '/'));
         var origin = origin(project, sources);
         var existing = texts(folder);
+        boolean hasFormerReading =
+                !isUpgrading
+                        && interfaces(existing, origin)
+                                .anyMatch(text -> !text.contains(TYPES_MARK));
         if (!isUpgrading && hasFormerTypes(existing, origin)) {
             var details = details();
             details.add(Detail.FORMER_TYPES);
@@ -151,13 +159,22 @@ final class OpenApiClientCommand implements Callable<Integer> {
                     "this client keeps the types of an earlier release, which send null for members"
                         + " that you did not set, and so erase them in a PATCH; run this command"
                         + " with --upgrade, and adapt the callers");
+        } else if (hasFormerReading) {
+            sources = withFormerReading(targetPackage, sources);
         }
         checkNames(project, folder, existing, sources);
         var before = earlierSources(project, folder, existing, sources, origin);
         var changes = ApiChanges.between(before, sources.files());
         if (!isCheck) {
             for (var file : sources.files().entrySet()) {
-                write(project, folder.resolve(file.getKey()), origin.firstLine() + file.getValue());
+                var mark =
+                        !hasFormerReading && isInterface(file.getValue())
+                                ? TYPES_MARK + ": the command reads this line.\n"
+                                : "";
+                write(
+                        project,
+                        folder.resolve(file.getKey()),
+                        origin.firstLine() + mark + file.getValue());
                 before.remove(file.getKey());
             }
             for (var file : before.keySet()) {
@@ -183,10 +200,35 @@ final class OpenApiClientCommand implements Callable<Integer> {
      * {@code @ExactNumbers}.
      */
     private static boolean hasFormerTypes(Map<String, String> existing, DocumentOrigin origin) {
+        return interfaces(existing, origin).anyMatch(text -> !text.contains("ExactNumbers"));
+    }
+
+    private static Stream<String> interfaces(Map<String, String> existing, DocumentOrigin origin) {
         return existing.values().stream()
                 .filter(text -> DocumentOrigin.nameIn(text).filter(origin::hasName).isPresent())
-                .anyMatch(
-                        text -> text.contains("service.Remote;") && !text.contains("ExactNumbers"));
+                .filter(OpenApiClientCommand::isInterface);
+    }
+
+    private static boolean isInterface(String source) {
+        return source.contains("service.Remote");
+    }
+
+    /** Warns only if the former reading makes a difference. */
+    private DocumentSources withFormerReading(String targetPackage, DocumentSources present) {
+        var details = details();
+        details.add(Detail.FORMER_READING);
+        var former = sources(targetPackage, details);
+        var differing =
+                former.files().entrySet().stream()
+                        .filter(each -> !each.getValue().equals(present.files().get(each.getKey())))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        if (!differing.isEmpty()) {
+            terminal.warning(
+                    "this client keeps the types of an earlier release, which miss members or flags of the document in %s; run this command with --upgrade, and adapt the callers"
+                            .formatted(String.join(", ", differing)));
+        }
+        return former;
     }
 
     /** Refuses to overwrite the project's own classes. */

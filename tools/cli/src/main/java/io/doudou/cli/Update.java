@@ -90,12 +90,13 @@ final class Update implements Callable<Integer> {
             var skeleton = new TreeMap<String, String>();
             served.code(names).forEach(it -> skeleton.put(it.path(), it.content()));
             var ordered = ParameterOrder.kept(javac, root, old, skeleton);
-            var files = generated(javac, code, project, ordered, sources.logins());
+            var files = generated(javac, code, project, ordered, new ExampleLogins(sources));
             var changes = new DocumentChanges(javac, root, before.files(), files, contracts);
+            var wanted = Endpoint.in(javac, root, files);
             var endpoints = compare(javac, project, code, changes);
+            endpoints.compareRemoved(old, wanted);
             refuseUnaccepted(endpoints.risks());
-            var unenforced =
-                    endpoints.unenforced(old, Endpoint.in(javac, root, files), before.unenforced());
+            var unenforced = endpoints.unenforced(old, wanted, before.unenforced());
 
             changes.write(terminal);
             var after =
@@ -107,10 +108,11 @@ final class Update implements Callable<Integer> {
                             accepts ? List.of() : List.copyOf(unenforced.keySet()),
                             files);
             FileTree.write(root.resolve(GeneratedFiles.PATH), after.text());
-            sources.omissions().forEach(terminal::warning);
+            DocumentProject.warnings(sources).forEach(terminal::warning);
             endpoints.risks().forEach(terminal::warning);
             endpoints.notices().forEach(terminal::warning);
             warnOfLogins(before, after);
+            warnOfRoles(sources.roles(), old);
             warnOfUnserved(sources.services(), code.sources());
             var left = new ArrayList<>(changes.conflicts());
             left.addAll(unaccepted(unenforced.values()));
@@ -191,7 +193,7 @@ final class Update implements Callable<Integer> {
             ProjectCode code,
             Project project,
             Map<String, String> skeleton,
-            List<String> schemes)
+            ExampleLogins logins)
             throws IOException {
         var files = new TreeMap<>(skeleton);
         var sources = new ArrayList<SourceText>();
@@ -204,7 +206,7 @@ final class Update implements Callable<Integer> {
                 FileTree.write(work.resolve(each.getKey()), each.getValue());
             }
         }
-        var logins = new ExampleLogins(schemes);
+
         return code.analyze(
                 javac,
                 sources,
@@ -230,6 +232,18 @@ final class Update implements Callable<Integer> {
                             .formatted(
                                     String.join(", ", after.logins()),
                                     String.join(", ", before.logins())));
+        }
+    }
+
+    private void warnOfRoles(List<String> roles, List<Endpoint> old) {
+        var added = new ArrayList<>(roles);
+        old.stream()
+                .flatMap(it -> it.access().roles().stream())
+                .forEach(rule -> added.removeAll(List.of(rule.split("[\" ]"))));
+        if (!added.isEmpty()) {
+            terminal.warning(
+                    "operations now require the roles %s; set GDD_LOGIN_SCHEME_ROLES=true, and give them to the keys and passwords that may have them"
+                            .formatted(String.join(" ", added)));
         }
     }
 

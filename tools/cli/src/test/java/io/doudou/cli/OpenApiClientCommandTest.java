@@ -597,6 +597,27 @@ class OpenApiClientCommandTest {
     }
 
     @Test
+    void aClientFromBeforeSchemasWereMergedKeepsItsTypesUntilItIsUpgraded() throws IOException {
+        var schema =
+                "required: [data], allOf: [{properties: {data: {properties: {%s}}}}, {properties:"
+                        + " {data: {properties: {weight: {}}}}}]";
+        var document = DOCUMENT.replace("type: [integer, \"null\"]", schema);
+        write("my parcels.yaml", document.replace("%s", ""));
+        client("my parcels.yaml");
+        var earlier = read(SERVICE).replaceFirst("// Has the types.*\n", "");
+        write(SERVICE, earlier);
+        assertThat(client("my parcels.yaml")).doesNotContain("--upgrade");
+        write("my parcels.yaml", document.replace("%s", "colour: {}"));
+
+        assertThat(client("my parcels.yaml")).contains("--upgrade", "properties at");
+        assertThat(read(SERVICE)).isEqualTo(earlier);
+
+        client("my parcels.yaml", "--upgrade");
+        assertThat(client("my parcels.yaml")).doesNotContain("--upgrade");
+        assertThat(read(SERVICE)).contains("Object colour", "Object weight");
+    }
+
+    @Test
     void aDocumentOfWhichNothingCanBeCalledSaysWhy() throws IOException {
         write(
                 "calls.yaml",

@@ -201,6 +201,34 @@ class OpenApiProjectTest {
     }
 
     @Test
+    void anOperationRequiresAllItsSchemesAndScopes() throws Exception {
+        init(
+                document(
+                        """
+                        openapi: 3.0.3
+                        paths:
+                          /cars:
+                            get: {security: [{app: [], user: []}], responses: {"204": {description: .}}}
+                            put: {security: [{oauth: [read, admin]}], responses: {"204": {description: .}}}
+                            post: {security: [{tls: []}], responses: {"204": {description: .}}}
+                        components:
+                          securitySchemes:
+                            app: {type: apiKey, in: header, name: X-App}
+                            user: {type: apiKey, in: header, name: X-User}
+                            oauth: {type: oauth2, flows: {implicit: {}}}
+                            tls: {type: mutualTLS}
+                        """));
+
+        assertThat(folder.resolve("mock/src/main/java/mock/CarsService.java"))
+                .content()
+                .contains(
+                        "(\"header:X-App && header:X-User && scheme:app && scheme:user\")",
+                        "(\"bearer && scope:admin && scope:read\")",
+                        "(\"scheme:tls\")");
+        assertThat(passedTests()).isEqualTo(4);
+    }
+
+    @Test
     void anImplementationThatHasCodeGetsNoTestOfExamples() throws IOException {
         var document = document(ONE_OPERATION.formatted("type: http, scheme: basic"));
         init(document);

@@ -199,6 +199,33 @@ class UpdateTest {
     }
 
     @Test
+    void anOperationWithANewPathAndNameDoesNotLoseItsRuleUnnoticed() throws Exception {
+        init();
+        edit(
+                SERVICE,
+                "    Bird firstBird",
+                "    @jakarta.annotation.security.RolesAllowed(\"admin\")\n    Bird firstBird");
+        edit("../birds.yaml", "/birds/first", "/birds/oldest");
+        edit("../birds.yaml", "firstBird", "oldestBird");
+
+        assertThat(failingUpdate())
+                .contains("no file was changed", "if it was renamed to BirdsService.oldestBird");
+    }
+
+    @Test
+    void integersThatTheServiceWouldClampAreReported() throws Exception {
+        Files.writeString(
+                folder.resolve("birds.yaml"), BIRDS.replace("{type: string}", "{type: integer}"));
+
+        assertThat(
+                        DocumentProject.warnings(
+                                DocumentProject.sources(folder.resolve("birds.yaml"), "mock")))
+                .singleElement()
+                .asString()
+                .contains("nearest long in BirdsService.java", "format: int64");
+    }
+
+    @Test
     void parameterOrderCommentsAndLineEndsStayAndOldDocumentsGo() throws Exception {
         edit("../birds.yaml", "# more", MORE);
         init();

@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 final class Choices {
 
     /** Members that hold values, which may look like schemas and references. */
-    private static final Set<String> VALUE_KEYWORDS =
+    static final Set<String> VALUE_KEYWORDS =
             Set.of("example", "examples", "default", "enum", "const");
 
     /** Objects whose keys the document chose, so a key {@code default} may name a schema. */
-    private static final Set<String> NAME_MAPS = Set.of("properties", "schemas", "definitions");
+    static final Set<String> NAME_MAPS = Set.of("properties", "schemas", "definitions");
 
     private final Omissions omissions;
     private final Side side;

@@ -3,12 +3,19 @@ package io.doudou.openapi;
 import io.doudou.openapi.Method.Annotation;
 
 import java.math.BigDecimal;
+import java.math.BigInteger;
+import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 /** Converts the constraints of a schema to Jakarta Validation annotations. */
 final class Constraints {
@@ -29,106 +36,163 @@ final class Constraints {
     /** For integers that the document allows to exceed 64 bits. */
     static final Annotation CLAMPED = new Annotation("Clamped");
 
-    private Constraints() {}
+    private final List<Node> layers;
+    private final Consumer<Node> applied;
+    private final List<Annotation> all = new ArrayList<>();
 
-    /** The annotations of a value; empty if its Java type supports no constraints. */
-    static List<Annotation> of(Node schema, JavaType type) {
-        return schema.resolved()
-                .map(node -> ofExisting(Schema.withConstraints(node), type))
-                .orElse(List.of());
+    private Constraints(Node schema, Consumer<Node> applied) {
+        this.layers = Schema.layers(schema);
+        this.applied = applied;
     }
 
-    private static List<Annotation> ofExisting(Node node, JavaType type) {
-        return switch (type.text()) {
-            case "int", "Integer", "long", "Long" -> ofInteger(node);
+    /**
+     * The annotations of a value, with the tightest limits of all its schemas.
+     *
+     * @param applied receives each keyword that they enforce
+     */
+    static List<Annotation> of(Node schema, JavaType type, Consumer<Node> applied) {
+        var constraints = new Constraints(schema, applied);
+        switch (type.text()) {
+            case "int", "Integer", "long", "Long" -> constraints.addOfInteger();
             case "BigInteger", "BigDecimal", "double", "Double", "float", "Float" ->
-                    ofDecimal(node);
-            case "String" -> ofText(node);
-            default -> ofCollection(node, type.text());
-        };
+                    constraints.addOfDecimal();
+            case "String" -> constraints.addOfText();
+            default -> constraints.addOfCollection(type.text());
+        }
+        return constraints.all;
     }
 
-    private static List<Annotation> ofCollection(Node node, String type) {
+    /** The occurrences of a keyword that have a usable value, which the caller must enforce. */
+    private List<Node> take(String keyword, Predicate<Node> isUsable) {
+        var found = find(keyword).filter(isUsable).toList();
+        found.forEach(applied);
+        return found;
+    }
+
+    /** For a keyword of which an annotation holds only one value. */
+    private Optional<Node> takeFirst(String keyword, Predicate<Node> isUsable) {
+        var first = find(keyword).filter(isUsable).findFirst();
+        first.ifPresent(chosen -> take(keyword, each -> each.value().equals(chosen.value())));
+        return first;
+    }
+
+    private Stream<Node> find(String keyword) {
+        return layers.stream().map(each -> each.at(keyword)).filter(Node::exists);
+    }
+
+    private void addOfCollection(String type) {
         if (type.startsWith("Map<")) {
-            return size(node, "Properties");
-        }
-        if (!type.matches("(List|Set)<.*")) {
-            return List.of();
-        }
-        var all = new ArrayList<>(size(node, "Items"));
-        if (type.startsWith("List<") && node.isTrue("uniqueItems")) {
-            all.add(new Annotation("Distinct"));
-        }
-        return all;
-    }
-
-    private static List<Annotation> ofInteger(Node node) {
-        var all = new ArrayList<Annotation>();
-        addLimit(all, "Min", node.text("minimum"), node.at("exclusiveMinimum"), 1);
-        addLimit(all, "Max", node.text("maximum"), node.at("exclusiveMaximum"), -1);
-        if (all.isEmpty()) {
-            all.addAll(ofNumericEnum(node.at("enum").items()));
-        }
-        boolean isBounded = all.size() >= 2 || node.text("format").matches("int(32|64)");
-        if (!isBounded) {
-            all.add(CLAMPED);
-        }
-        addMultiple(all, node, BigDecimal.ONE);
-        return all;
-    }
-
-    /** The range of a numeric enum, if it has no gaps. */
-    private static List<Annotation> ofNumericEnum(List<Node> constants) {
-        var numbers =
-                constants.stream()
-                        .map(Node::text)
-                        .filter(text -> text.matches("-?\\d{1,9}"))
-                        .map(Long::parseLong)
-                        .sorted()
-                        .distinct()
-                        .toList();
-        boolean hasAll =
-                !numbers.isEmpty() && numbers.getLast() - numbers.getFirst() == numbers.size() - 1;
-        return hasAll
-                ? List.of(
-                        literal("Min", numbers.getFirst() + "L"),
-                        literal("Max", numbers.getLast() + "L"))
-                : List.of();
-    }
-
-    private static List<Annotation> ofDecimal(Node node) {
-        var all = new ArrayList<Annotation>();
-        addDecimal(all, "DecimalMin", node.text("minimum"), node.at("exclusiveMinimum"));
-        addDecimal(all, "DecimalMax", node.text("maximum"), node.at("exclusiveMaximum"));
-        addMultiple(all, node, BigDecimal.ZERO);
-        return all;
-    }
-
-    /** Omits {@code multipleOf} if every value of the type satisfies it, such as 1 for integers. */
-    private static void addMultiple(List<Annotation> all, Node node, BigDecimal implied) {
-        var text = node.text("multipleOf");
-        if (text.matches("\\d{1,18}(\\.\\d{1,18})?")) {
-            var number = new BigDecimal(text);
-            if (number.signum() > 0 && number.compareTo(implied) != 0) {
-                all.add(new Annotation("MultipleOf", number.toPlainString()));
+            addSize("Properties");
+        } else if (type.matches("(List|Set)<.*")) {
+            addSize("Items");
+            if (!take("uniqueItems", each -> each.value().isTrue()).isEmpty()
+                    && type.startsWith("List<")) {
+                all.add(new Annotation("Distinct"));
             }
         }
     }
 
-    private static void addDecimal(
-            List<Annotation> all, String name, String limit, Node exclusive) {
-        boolean isNumericBound = isNumericBound(exclusive);
-        var text = isNumericBound ? exclusive.text() : limit;
-        if (isNumber(text)) {
-            boolean isExclusive = isNumericBound || exclusive.text().equals("true");
-            var value = "value = \"" + new BigDecimal(text).toPlainString() + "\"";
-            all.add(literal(name, value + (isExclusive ? ", inclusive = false" : "")));
+    private void addOfInteger() {
+        var lower = bounds("minimum", "exclusiveMinimum");
+        var upper = bounds("maximum", "exclusiveMaximum");
+        for (var keyword : List.of("enum", "const")) {
+            for (var each : take(keyword, values -> !range(values).isEmpty())) {
+                lower.add(new Bound(BigDecimal.valueOf(range(each).getFirst()), false));
+                upper.add(new Bound(BigDecimal.valueOf(range(each).getLast()), false));
+            }
+        }
+        lower.stream()
+                .map(Bound::lowestInteger)
+                .max(Comparator.naturalOrder())
+                .ifPresent(each -> addLimit("Min", each));
+        upper.stream()
+                .map(each -> each.negated().lowestInteger().negate())
+                .min(Comparator.naturalOrder())
+                .ifPresent(each -> addLimit("Max", each));
+        if (all.size() < 2 && find("format").noneMatch(each -> each.text().matches("int(32|64)"))) {
+            all.add(CLAMPED);
+        }
+        addMultiple(BigDecimal.ONE);
+    }
+
+    /** The type enforces its own limits. */
+    private void addLimit(String name, BigInteger limit) {
+        if (limit.abs().compareTo(BigInteger.valueOf(Long.MAX_VALUE)) < 0) {
+            all.add(literal(name, limit + "L"));
         }
     }
 
+    /** The sorted numbers of an enum or a constant; empty if they have gaps. */
+    private static List<Long> range(Node values) {
+        var texts =
+                (values.items().isEmpty() ? List.of(values) : values.items())
+                        .stream().filter(Node::exists).map(Node::text).toList();
+        if (texts.isEmpty() || !texts.stream().allMatch(text -> text.matches("-?\\d{1,18}"))) {
+            return List.of();
+        }
+        var numbers = texts.stream().map(Long::parseLong).sorted().distinct().toList();
+        return numbers.getLast() - numbers.getFirst() == numbers.size() - 1 ? numbers : List.of();
+    }
+
+    private void addOfDecimal() {
+        var tightest = Comparator.comparing(Bound::value).thenComparing(Bound::isExclusive);
+        bounds("minimum", "exclusiveMinimum").stream()
+                .max(tightest)
+                .ifPresent(each -> all.add(each.annotation("DecimalMin")));
+        bounds("maximum", "exclusiveMaximum").stream()
+                .max(Comparator.comparing(Bound::negated, tightest))
+                .ifPresent(each -> all.add(each.annotation("DecimalMax")));
+        addMultiple(BigDecimal.ZERO);
+    }
+
+    /** Omits {@code multipleOf} if every value of the type satisfies it, such as 1 for integers. */
+    private void addMultiple(BigDecimal implied) {
+        takeFirst(
+                        "multipleOf",
+                        each -> isNumber(each.text()) && new BigDecimal(each.text()).signum() > 0)
+                .map(each -> new BigDecimal(each.text()))
+                .filter(number -> number.compareTo(implied) != 0)
+                .ifPresent(number -> all.add(new Annotation("MultipleOf", number.toPlainString())));
+    }
+
     /** An exclusive limit is a flag in OpenAPI 3.0, and a number of its own in 3.1. */
-    private static boolean isNumericBound(Node exclusive) {
-        return exclusive.value().isNumber();
+    private List<Bound> bounds(String inclusive, String exclusive) {
+        var bounds = new ArrayList<Bound>();
+        for (var layer : layers) {
+            if (isNumber(layer.text(inclusive))) {
+                bounds.add(
+                        new Bound(new BigDecimal(layer.text(inclusive)), layer.isTrue(exclusive)));
+                applied.accept(layer.at(inclusive));
+                if (layer.isTrue(exclusive)) {
+                    applied.accept(layer.at(exclusive));
+                }
+            }
+        }
+        take(exclusive, each -> isNumber(each.text()))
+                .forEach(each -> bounds.add(new Bound(new BigDecimal(each.text()), true)));
+        return bounds;
+    }
+
+    private record Bound(BigDecimal value, boolean isExclusive) {
+
+        Bound negated() {
+            return new Bound(value.negate(), isExclusive);
+        }
+
+        BigInteger lowestInteger() {
+            return isExclusive
+                    ? value.setScale(0, RoundingMode.FLOOR).toBigInteger().add(BigInteger.ONE)
+                    : value.setScale(0, RoundingMode.CEILING).toBigInteger();
+        }
+
+        Annotation annotation(String name) {
+            return literal(
+                    name,
+                    "value = \""
+                            + value.toPlainString()
+                            + "\""
+                            + (isExclusive ? ", inclusive = false" : ""));
+        }
     }
 
     /** Whether a limit needs numbers of more than 64 bits. */
@@ -137,34 +201,20 @@ final class Constraints {
     }
 
     private static boolean isNumber(String text) {
-        return text.matches("-?\\d{1,100}(\\.\\d{1,100})?([eE]\\+?\\d{1,2})?");
+        return text.matches("-?\\d{1,100}(\\.\\d{1,100})?([eE][+-]?\\d{1,2})?");
     }
 
-    private static void addLimit(
-            List<Annotation> all, String name, String limit, Node exclusive, int step) {
-        boolean isNumericBound = isNumericBound(exclusive);
-        var text = isNumericBound ? exclusive.text() : limit;
-        if (!text.matches("-?\\d{1,18}(\\.0+)?")) {
-            return;
-        }
-        long bound = new BigDecimal(text).longValue();
-        boolean isExclusive = isNumericBound || exclusive.text().equals("true");
-        all.add(literal(name, (isExclusive ? bound + step : bound) + "L"));
-    }
-
-    private static List<Annotation> ofText(Node node) {
-        var all = new ArrayList<>(size(node, "Length"));
-        var pattern = node.text("pattern");
-        var format = FORMATS.getOrDefault(node.text("format"), "");
-        if (!pattern.isEmpty() && isValidRegex(pattern)) {
-            all.add(literal("Pattern", "regexp = " + SourceFile.quoted(toFullMatch(pattern))));
-        } else if (!format.isEmpty()) {
-            all.add(literal("Pattern", "regexp = " + SourceFile.quoted(format)));
-        }
-        if (node.text("format").equals("email")) {
+    private void addOfText() {
+        addSize("Length");
+        var format = find("format").map(Node::text).findFirst().orElse("");
+        takeFirst("pattern", each -> !each.text().isEmpty() && isValidRegex(each.text()))
+                .map(each -> toFullMatch(each.text()))
+                .or(() -> Optional.ofNullable(FORMATS.get(format)))
+                .ifPresent(
+                        each -> all.add(literal("Pattern", "regexp = " + SourceFile.quoted(each))));
+        if (format.equals("email")) {
             all.add(new Annotation(PACKAGE + "Email", null, true));
         }
-        return all;
     }
 
     private static boolean isValidRegex(String pattern) {
@@ -203,20 +253,31 @@ final class Constraints {
         return false;
     }
 
-    private static List<Annotation> size(Node node, String suffix) {
+    private void addSize(String suffix) {
         var members = new ArrayList<String>();
-        if (node.text("min" + suffix).matches("[1-9]\\d{0,8}")) {
-            members.add("min = " + node.text("min" + suffix));
+        sizes("min" + suffix)
+                .filter(each -> each > 0)
+                .max()
+                .ifPresent(each -> members.add("min = " + Math.min(each, Integer.MAX_VALUE)));
+        sizes("max" + suffix)
+                .filter(each -> each < Integer.MAX_VALUE)
+                .min()
+                .ifPresent(each -> members.add("max = " + each));
+        if (!members.isEmpty()) {
+            all.add(literal("Size", String.join(", ", members)));
         }
-        if (node.text("max" + suffix).matches("\\d{1,9}")) {
-            members.add("max = " + node.text("max" + suffix));
-        }
-        return members.isEmpty() ? List.of() : List.of(literal("Size", String.join(", ", members)));
+    }
+
+    private LongStream sizes(String keyword) {
+        return take(keyword, each -> each.text().matches("\\d{1,18}")).stream()
+                .mapToLong(each -> Long.parseLong(each.text()));
     }
 
     /** The constraint on the number of an object's members. */
-    static Optional<Annotation> memberCount(Node schema) {
-        return size(schema, "Properties").stream()
+    static Optional<Annotation> memberCount(Node schema, Consumer<Node> applied) {
+        var constraints = new Constraints(schema, applied);
+        constraints.addSize("Properties");
+        return constraints.all.stream()
                 .map(each -> new Annotation("io.doudou.service.MemberCount", each.value(), true))
                 .findFirst();
     }

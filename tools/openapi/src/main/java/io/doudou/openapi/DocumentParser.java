@@ -8,6 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.api.Load;
 import org.snakeyaml.engine.v2.api.LoadSettings;
 import org.snakeyaml.engine.v2.exceptions.YamlEngineException;
+import org.snakeyaml.engine.v2.schema.CoreSchema;
+import org.snakeyaml.engine.v2.schema.JsonSchema;
 
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -47,9 +49,11 @@ final class DocumentParser {
     private static final TreeParser JSON = TreeParser.normalizing(DEPTH_MAX);
 
     private final String name;
+    private final boolean hasCoreSchema;
     private long valuesLeft;
 
-    private DocumentParser(String name) {
+    private DocumentParser(String name, boolean hasCoreSchema) {
+        this.hasCoreSchema = hasCoreSchema;
         this.name = name;
     }
 
@@ -57,10 +61,11 @@ final class DocumentParser {
      * Reads a document.
      *
      * @param name of the file, for messages
+     * @param hasCoreSchema whether YAML has more literals than JSON, such as {@code True}
      * @throws DocumentProblem when it is neither JSON nor YAML
      */
-    static Json read(String name, byte[] content) {
-        var reader = new DocumentParser(name);
+    static Json read(String name, byte[] content, boolean hasCoreSchema) {
+        var reader = new DocumentParser(name, hasCoreSchema);
         var text = reader.text(content);
         var begin = text.stripLeading();
         return begin.startsWith("{") || begin.startsWith("[")
@@ -116,6 +121,7 @@ final class DocumentParser {
         var settings =
                 LoadSettings.builder()
                         .setLabel(name)
+                        .setSchema(hasCoreSchema ? new CoreSchema() : new JsonSchema())
                         .setAllowDuplicateKeys(true)
                         .setAllowNonScalarKeys(false)
                         .setMaxAliasesForCollections(ALIASES_MAX)

@@ -31,6 +31,7 @@ import java.util.stream.Stream;
  * @param title the document's title; empty if it has none
  * @param resources the files that belong in the package on the class path, by file name: the
  *     examples of served interfaces
+ * @param roles the roles for scopes and schemes that served interfaces require
  */
 public record DocumentSources(
         Map<String, String> files,
@@ -40,7 +41,8 @@ public record DocumentSources(
         List<String> logins,
         List<String> omissions,
         String title,
-        Map<String, String> resources) {
+        Map<String, String> resources,
+        List<String> roles) {
 
     /** Options that change the Java types of a generated client. */
     public enum Detail {
@@ -56,7 +58,12 @@ public record DocumentSources(
          * Keeps the plain records, enums and times of clients that earlier releases generated, so
          * that their callers go on compiling. Such records cannot tell an absent member from null.
          */
-        FORMER_TYPES
+        FORMER_TYPES,
+        /**
+         * Reads the document as releases before 0.3.0 did, so that their clients keep their types:
+         * a member with several schemas has only one, and YAML's {@code True} is a string.
+         */
+        FORMER_READING
     }
 
     /** Copies the collections. */
@@ -65,6 +72,7 @@ public record DocumentSources(
         services = List.copyOf(services);
         servers = Collections.unmodifiableMap(new LinkedHashMap<>(servers));
         logins = List.copyOf(logins);
+        roles = List.copyOf(roles);
         omissions = List.copyOf(omissions);
         resources = Collections.unmodifiableMap(new LinkedHashMap<>(resources));
     }
@@ -78,7 +86,7 @@ public record DocumentSources(
             List<String> logins,
             List<String> omissions,
             String title) {
-        this(files, services, address, servers, logins, omissions, title, Map.of());
+        this(files, services, address, servers, logins, omissions, title, Map.of(), List.of());
     }
 
     /** Sources of a document without a title. */
@@ -130,7 +138,11 @@ public record DocumentSources(
 
     private static DocumentSources of(
             URI document, String packageName, Side side, Set<Detail> details) {
-        var root = Documents.read(document);
+        var root =
+                Documents.read(
+                        document,
+                        details.contains(Detail.FORMER_READING)
+                                || details.contains(Detail.FORMER_TYPES));
         boolean hasWebhooks = root.at("webhooks").exists();
         if (!root.at("paths").exists() && !(hasWebhooks && side == Side.SERVER)) {
             throw new DocumentProblem(
@@ -171,6 +183,8 @@ public record DocumentSources(
         private final Scope scope = Scope.ofPackage();
         private final Operations operations;
         private final Logins logins;
+        private final Schemas schemas;
+        private final AccessRules rules;
         private final Servers servers;
         private final ErrorBodies errors;
         private final Map<String, String> resources = new LinkedHashMap<>();
@@ -182,11 +196,12 @@ public record DocumentSources(
             this.side = side;
             this.hasFormerTypes = details.contains(Detail.FORMER_TYPES);
             this.logins = new Logins(root, side, omissions);
-            var schemas = new Schemas(root, scope, omissions, side, details);
+            this.rules = new AccessRules(root, logins, omissions);
+            this.schemas = new Schemas(root, scope, omissions, side, details);
             this.servers = new Servers(root, omissions);
             this.errors = new ErrorBodies(schemas, scope);
             this.operations =
-                    new Operations(root, logins, servers, schemas, omissions, side, details);
+                    new Operations(root, rules, servers, schemas, omissions, side, details);
         }
 
         DocumentSources write() {
@@ -216,6 +231,7 @@ public record DocumentSources(
                 var source = new SourceFile(choices, topLevel).declaration(each);
                 files.put(each.name() + ".java", source.text(packageName));
             }
+            schemas.reportUnused();
             var names = services.stream().map(ServiceType::name).toList();
             return new DocumentSources(
                     files,
@@ -225,7 +241,8 @@ public record DocumentSources(
                     logins.settings(),
                     omissions.messages(),
                     root.at("info").text("title"),
-                    resources);
+                    resources,
+                    rules.grantedRoles());
         }
 
         private List<ServiceType> services() {
@@ -268,7 +285,7 @@ public record DocumentSources(
             return Rejections.mostFrequent(
                     methods.stream()
                             .flatMap(each -> each.annotations().stream())
-                            .filter(Logins::requiresLogin),
+                            .filter(AccessRules::requiresLogin),
                     each -> each);
         }
 

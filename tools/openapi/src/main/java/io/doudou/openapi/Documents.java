@@ -21,6 +21,7 @@ final class Documents {
             Pattern.compile("[\\x00-\\x20\"<>\\\\^`{|}]|%(?!\\p{XDigit}{2})|(?<=#.{0,999})#");
 
     private final URI first;
+    private final boolean hasFormerReading;
     private final Map<URI, Node> roots = new HashMap<>();
     private final Map<Reference, Node> targets = new HashMap<>();
 
@@ -30,18 +31,24 @@ final class Documents {
     /** Files that could not be read, cached because many references may point to each. */
     private final Map<URI, DocumentProblem> unreadable = new HashMap<>();
 
-    private Documents(URI first) {
+    private Documents(URI first, boolean hasFormerReading) {
+        this.hasFormerReading = hasFormerReading;
         this.first = first;
     }
 
     /**
      * Reads the first file.
      *
+     * @param hasFormerReading see {@link DocumentSources.Detail#FORMER_READING}
      * @throws DocumentProblem if it cannot be read, or is neither JSON nor YAML
      */
-    static Node read(URI address) {
+    static Node read(URI address, boolean hasFormerReading) {
         var first = normalized(address);
-        return new Documents(first).root(first);
+        return new Documents(first, hasFormerReading).root(first);
+    }
+
+    boolean hasFormerReading() {
+        return hasFormerReading;
     }
 
     /** Resolves a reference to its target. */
@@ -126,7 +133,8 @@ final class Documents {
     private void load(URI file) {
         var content = Downloads.read(file);
         var address = content.address();
-        var tree = DocumentParser.read(name(address), content.bytes());
+        var parsed = DocumentParser.read(name(address), content.bytes(), !hasFormerReading);
+        var tree = hasFormerReading ? parsed : Spellings.normalized(parsed);
         boolean isFirst = roots.isEmpty();
         var root = roots.computeIfAbsent(address, _ -> new Node(this, address, "", tree));
         roots.put(file, root);

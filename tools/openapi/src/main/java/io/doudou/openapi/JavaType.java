@@ -88,9 +88,14 @@ record JavaType(
         return isList() && !isObject;
     }
 
+    /** Whether it can have constraints as the element of a list. */
+    boolean takesConstraints() {
+        return !nullable && !text.contains("<");
+    }
+
     /** Adds constraints to an element type, with canonical names until they are imported. */
     JavaType withConstraints(List<Method.Annotation> constraints) {
-        if (nullable || constraints.isEmpty() || text.contains("<")) {
+        if (constraints.isEmpty()) {
             return this;
         }
         var annotations =

@@ -1,27 +1,21 @@
 package io.doudou.openapi;
 
-import io.doudou.openapi.Method.Annotation;
-
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Converts the security schemes of a document to login settings and roles. A scheme that no setting
- * can express is reported as an omission, and its operations still need a login.
+ * Converts the security schemes of a document to login settings. A scheme that no setting can
+ * express is reported as an omission, and its operations still need a login.
  */
 final class Logins {
 
-    private static final String ROLES_ALLOWED = "jakarta.annotation.security.RolesAllowed";
-    private static final Annotation LOGGED_IN =
-            new Annotation("io.doudou.service.Authenticated", null, false);
     private static final String BEARER = "bearer TOKEN";
     private static final String BASIC = "basic NAME:PASSWORD";
 
@@ -60,48 +54,14 @@ final class Logins {
         this.settings = settings(omissions);
     }
 
-    /** Whether an annotation is one that {@link #rolesAllowed} returns. */
-    static boolean requiresLogin(Annotation annotation) {
-        return annotation.equals(LOGGED_IN) || annotation.canonicalName().equals(ROLES_ALLOWED);
+    /** The role of the place where a scheme's credential is sent; empty if it is unsupported. */
+    Optional<String> role(Node use) {
+        return login(use) instanceof Supported login
+                ? Optional.of(role(login.setting()))
+                : Optional.empty();
     }
 
-    /** Whether an operation is public in a document whose other operations need a login. */
-    boolean isPublic(Node operation) {
-        var needed = requirements(operation);
-        boolean isOpen =
-                needed.isEmpty() || needed.stream().anyMatch(each -> each.members().isEmpty());
-        return isOpen && !settings.isEmpty();
-    }
-
-    /**
-     * The access annotation of an operation that needs a login. The roles are those that {@code
-     * GDD_LOGIN_SCHEME_ROLES} grants for its schemes. Any login will do if the operation accepts
-     * every scheme of the document or has an unsupported one.
-     */
-    Annotation rolesAllowed(Node operation) {
-        var roles = new TreeSet<String>();
-        for (var requirement : requirements(operation)) {
-            for (var use : requirement.members().values()) {
-                if (!(login(use) instanceof Supported login)) {
-                    return LOGGED_IN;
-                }
-                roles.add(role(login.setting()));
-            }
-        }
-        if (settings.stream().map(Logins::role).allMatch(roles::contains)) {
-            return LOGGED_IN;
-        }
-        return roles.size() == 1
-                ? new Annotation(ROLES_ALLOWED, roles.first(), false)
-                : new Annotation(ROLES_ALLOWED, Media.arrayLiteral(roles), true);
-    }
-
-    private List<Node> requirements(Node operation) {
-        var own = operation.at("security");
-        return (own.exists() ? own : root.at("security")).items();
-    }
-
-    private static String role(String setting) {
+    static String role(String setting) {
         var words = setting.split(" ");
         return switch (words[0]) {
             case "basic" -> "basic";
@@ -137,12 +97,19 @@ final class Logins {
                     .filter(each -> !each.isEmpty())
                     .forEach(found::add);
         }
-        if (side == Side.CALLER && found.isEmpty() && hasAuthorizationParameter()) {
+        if (side == Side.CALLER
+                && found.isEmpty()
+                && authorizationParameters().findAny().isPresent()) {
             found.add("header Authorization SCHEME KEY");
         }
         var outcome = outcome(found.isEmpty());
         others.forEach(each -> omissions.add(each.place(), outcome + ": " + each.reason()));
-        boolean needsFallback = side == Side.SERVER && found.isEmpty() && !others.isEmpty();
+        boolean needsFallback =
+                side == Side.SERVER
+                        && found.isEmpty()
+                        && (!others.isEmpty()
+                                || authorizationParameters()
+                                        .anyMatch(each -> each.isTrue("required")));
         return needsFallback ? List.of(BEARER) : List.copyOf(found);
     }
 
@@ -168,13 +135,18 @@ final class Logins {
     }
 
     /** Such a parameter stands for a login, and no method has it. */
-    private boolean hasAuthorizationParameter() {
-        return root.at("paths")
+    private Stream<Node> authorizationParameters() {
+        return root.at(root.at("paths").exists() ? "paths" : "webhooks")
                 .resolvedMembers()
                 .flatMap(path -> Stream.concat(Stream.of(path), path.resolvedMembers()))
-                .flatMap(owner -> owner.at("parameters").items().stream())
+                .flatMap(Logins::authorizationParameters);
+    }
+
+    /** Those of one path or operation. */
+    static Stream<Node> authorizationParameters(Node owner) {
+        return owner.at("parameters").items().stream()
                 .flatMap(each -> each.resolved().stream())
-                .anyMatch(
+                .filter(
                         each ->
                                 each.text("in").equals("header")
                                         && each.text("name").equalsIgnoreCase("Authorization"));
@@ -189,7 +161,7 @@ final class Logins {
     }
 
     /** The first use of each scheme, by its name. */
-    private Map<String, Node> uses() {
+    Map<String, Node> uses() {
         var uses = new LinkedHashMap<String, Node>();
         allRequirements().forEach(each -> each.members().forEach(uses::putIfAbsent));
         return uses;

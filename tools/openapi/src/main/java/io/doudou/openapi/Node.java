@@ -4,6 +4,7 @@ import io.doudou.codec.tree.Json;
 
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,25 @@ final class Node {
     private final String pointer;
     private final Json value;
 
+    private final Merge merge;
+
+    /**
+     * What a node has from other places of the document.
+     *
+     * @param key tells a node that was made of others from the one at its location; else empty
+     * @param children members and items that keep their own location
+     * @param overridden further schemas of the same value, which do not decide its type
+     */
+    private record Merge(String key, Map<String, Node> children, List<Node> overridden) {
+        static final Merge NONE = new Merge("", Map.of(), List.of());
+    }
+
     Node(Documents documents, URI file, String pointer, Json value) {
+        this(documents, file, pointer, value, Merge.NONE);
+    }
+
+    private Node(Documents documents, URI file, String pointer, Json value, Merge merge) {
+        this.merge = merge;
         this.documents = documents;
         this.file = file;
         this.pointer = pointer;
@@ -36,7 +55,39 @@ final class Node {
 
     /** A key that is the same for all references to this node. */
     String identity() {
+        return isMerged() ? address() + merge.key() : address();
+    }
+
+    /** The file and the pointer, which a merged node shares with one of its sources. */
+    String address() {
         return file + "#" + pointer;
+    }
+
+    /** Whether schemas that apply together are merged, as they are except in earlier clients. */
+    boolean mergesSchemas() {
+        return !documents.hasFormerReading();
+    }
+
+    boolean isMerged() {
+        return !merge.key().isEmpty();
+    }
+
+    /** An empty node at this location, for the result of merging these schemas. */
+    Node merging(String kind, List<Node> sources) {
+        var key = " " + kind + sources.stream().map(Node::identity).toList();
+        return new Node(
+                documents, file, pointer, Json.object(), new Merge(key, Map.of(), List.of()));
+    }
+
+    /** Returns a copy whose value must also fit another schema. */
+    Node overriding(Node other) {
+        var all = Stream.concat(overridden().stream(), Stream.of(other)).toList();
+        return new Node(
+                documents, file, pointer, value, new Merge(merge.key(), merge.children(), all));
+    }
+
+    List<Node> overridden() {
+        return merge.overridden();
     }
 
     /** The location for messages: {@code petstore.yaml: paths./pet.get}. */
@@ -74,12 +125,46 @@ final class Node {
 
     /** The member with this name; a {@code $ref} is not followed. */
     Node at(String name) {
-        return new Node(documents, file, pointer + "/" + encoded(name), value.at(name));
+        return child(name, value.at(name));
+    }
+
+    private Node child(String name, Json content) {
+        var adopted = merge.children().get(name);
+        return adopted != null
+                ? adopted
+                : new Node(documents, file, pointer + "/" + encoded(name), content);
     }
 
     /** Returns a copy at the same location, with one member replaced. */
     Node with(String member, Json changed) {
-        return new Node(documents, file, pointer, value.copy().put(member, changed));
+        return with(member, new Node(documents, file, pointer + "/" + encoded(member), changed));
+    }
+
+    /** Returns a copy with a member that keeps its own location. */
+    Node with(String member, Node child) {
+        var children = new HashMap<>(merge.children());
+        children.put(member, child);
+        return new Node(
+                documents,
+                file,
+                pointer,
+                value.copy().put(member, child.value),
+                new Merge(merge.key(), children, overridden()));
+    }
+
+    /** Returns a copy with a list whose items keep their own locations. */
+    Node with(String member, List<Node> items) {
+        var children = new HashMap<String, Node>();
+        items.forEach(each -> children.put(String.valueOf(children.size()), each));
+        var list = new Json.Elements(items.stream().map(Node::value).toList());
+        return with(
+                member,
+                new Node(
+                        documents,
+                        file,
+                        pointer,
+                        list,
+                        new Merge(merge.key(), children, List.of())));
     }
 
     Node with(String member, String changed) {
@@ -100,7 +185,7 @@ final class Node {
     List<Node> items() {
         var nodes = new ArrayList<Node>();
         for (var each : value.elements()) {
-            nodes.add(new Node(documents, file, pointer + "/" + nodes.size(), each));
+            nodes.add(child(String.valueOf(nodes.size()), each));
         }
         return nodes;
     }
@@ -115,6 +200,13 @@ final class Node {
             found = documents.target(found, reference);
         }
         return found;
+    }
+
+    /** The node that its {@code $ref} names, which may be a reference again. */
+    Optional<Node> referenced() {
+        return value.at("$ref") instanceof Json.Text(var reference) && resolved().isPresent()
+                ? Optional.of(documents.target(this, reference))
+                : Optional.empty();
     }
 
     /** Like {@link #target}, but empty if the reference is broken. */

@@ -21,9 +21,6 @@ final class Operations {
                     "get", "Get", "post", "Post", "put", "Put", "patch", "Patch", "delete",
                     "Delete", "head", "Head");
 
-    private static final Annotation PERMIT_ALL =
-            new Annotation("jakarta.annotation.security.PermitAll", null, false);
-
     private static final Annotation OTHER_MEMBERS = new Annotation("OtherMembers");
 
     private static final Set<String> UNSUPPORTED_VERBS =
@@ -43,7 +40,7 @@ final class Operations {
     private final Omissions omissions;
     private final Side side;
     private final Set<String> routes = new HashSet<>();
-    private final Logins logins;
+    private final AccessRules rules;
     private final Servers servers;
     private final Framework framework;
     private final Variants variants;
@@ -57,7 +54,7 @@ final class Operations {
      */
     Operations(
             Node root,
-            Logins logins,
+            AccessRules rules,
             Servers servers,
             Schemas schemas,
             Omissions omissions,
@@ -67,7 +64,7 @@ final class Operations {
         this.variants = new Variants(framework, omissions);
         this.results = new ClientResults(root, schemas, omissions, framework, details);
         this.texts = new TextTypes(schemas);
-        this.logins = logins;
+        this.rules = rules;
         this.servers = servers;
         this.schemas = schemas;
         this.omissions = omissions;
@@ -436,10 +433,8 @@ final class Operations {
         }
 
         Method method(String name) {
-            if (side == Side.SERVER && logins.isPublic(operation.node())) {
-                annotations.add(PERMIT_ALL);
-            } else if (side == Side.SERVER && !logins.settings().isEmpty()) {
-                annotations.add(logins.rolesAllowed(operation.node()));
+            if (side == Side.SERVER) {
+                rules.of(operation).ifPresent(annotations::add);
             }
             if (side == Side.CALLER) {
                 servers.of(operation).ifPresent(annotations::add);

@@ -88,6 +88,9 @@ final class RequestBody {
                 boolean isText = media.kind() == Media.Kind.TEXT;
                 var type = isText ? JavaType.TEXT : JavaType.INPUT_STREAM;
                 var annotation = contentAnnotation(media, content);
+                if (side == Side.SERVER) {
+                    accountRaw(media.schema());
+                }
                 var name = signature.name(isText ? "text" : "content");
                 boolean isGiven = isRequired || side == Side.CALLER;
                 signature.add(name, isGiven ? type : type.orNull(), List.of(annotation), body);
@@ -205,6 +208,7 @@ final class RequestBody {
 
     private void addFields(Media media, Node encodings) {
         var object = Schema.of(media.schema());
+        schemas.account(media.schema(), object, TypedValue.Kind.FORM);
         boolean isMultipart = media.type().startsWith("multipart/");
         if (isMultipart && media.kind() == Media.Kind.FORM) {
             methodAnnotations.add(new Annotation("Multipart"));
@@ -338,7 +342,24 @@ final class RequestBody {
         if (!Media.isFile(node)) {
             return texts.of(node, scope, operation.name() + " " + name);
         }
+        if (side == Side.SERVER) {
+            accountRaw(node);
+        }
         var file = JavaType.imported("io.doudou.service.Upload");
         return Schema.of(node).type().equals("array") ? file.wrappedIn("java.util.List") : file;
+    }
+
+    /** A file or a raw body is passed on as it is, whatever its schema says. */
+    private void accountRaw(Node value) {
+        value.resolved()
+                .map(Schema::of)
+                .ifPresent(
+                        schema ->
+                                schemas.account(
+                                        value,
+                                        schema,
+                                        schema.type().equals("array")
+                                                ? TypedValue.Kind.LIST
+                                                : TypedValue.Kind.SCALAR));
     }
 }

@@ -1,6 +1,8 @@
 package io.doudou.openapi;
 
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 
 /** The schemas that occur in requests. */
@@ -8,9 +10,14 @@ final class RequestSchemas {
 
     private final Set<String> seen = new HashSet<>();
 
+    private final Choices choices;
+
     /** Collects them from all operations of a document. */
-    RequestSchemas(Node root) {
-        root.at("paths").resolvedMembers().forEach(this::addRequests);
+    RequestSchemas(Node root, Choices choices) {
+        this.choices = choices;
+        root.at(root.at("paths").exists() ? "paths" : "webhooks")
+                .resolvedMembers()
+                .forEach(this::addRequests);
     }
 
     private void addRequests(Node path) {
@@ -22,14 +29,24 @@ final class RequestSchemas {
     }
 
     private void add(Node node) {
-        var target = node.resolved();
-        if (target.isPresent() && seen.add(target.get().identity())) {
-            target.get().members().values().forEach(this::add);
-            target.get().items().forEach(this::add);
+        var pending = new ArrayList<>(List.of(node));
+        while (!pending.isEmpty()) {
+            var next = pending.removeLast();
+            if (seen.add(next.address())) {
+                next.referenced().ifPresent(pending::add);
+                pending.addAll(next.members().values());
+                pending.addAll(next.items());
+                if (next.at("discriminator").exists()) {
+                    next.resolved()
+                            .map(Schema::of)
+                            .map(choices::records)
+                            .ifPresent(pending::addAll);
+                }
+            }
         }
     }
 
-    boolean contains(Schema schema) {
-        return seen.contains(schema.node().identity());
+    boolean contains(Node schema) {
+        return seen.contains(schema.address());
     }
 }

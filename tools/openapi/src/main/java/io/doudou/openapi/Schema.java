@@ -112,22 +112,64 @@ final class Schema {
      * own properties.
      */
     List<Node> choices() {
-        return node.at("properties").members().isEmpty() ? types() : List.of();
+        var types = node.at("properties").members().isEmpty() ? types() : List.<Node>of();
+        return types.isEmpty() || !node.mergesSchemas() || haveCommonMembers(types)
+                ? types
+                : List.of();
+    }
+
+    /** Whether each alternative has the members that this schema inherits. */
+    private boolean haveCommonMembers(List<Node> alternatives) {
+        var common = ownNames();
+        return common.isEmpty()
+                || alternatives.stream().allMatch(each -> of(each).ownNames().containsAll(common));
+    }
+
+    private Set<String> ownNames() {
+        return merged().stream()
+                .flatMap(part -> part.at("properties").value().members().keySet().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Whether it is the other schema, or extends it. */
+    boolean includes(Schema other) {
+        var own = merged().stream().map(Node::identity).collect(Collectors.toSet());
+        return other.merged().stream()
+                .filter(each -> each.at("properties").exists())
+                .allMatch(each -> own.contains(each.identity()));
+    }
+
+    /** All schemas that a value must fit: this one, and what it refers to, extends or overrides. */
+    static List<Node> layers(Node schema) {
+        var layers = new ArrayList<>(List.of(schema));
+        var followed = new HashSet<String>();
+        for (int i = 0; i < layers.size(); i++) {
+            var layer = new Schema(layers.get(i));
+            layers.addAll(layer.node.overridden());
+            if (followed.add(layer.node.identity())) {
+                layer.node.referenced().ifPresent(layers::add);
+                layers.addAll(layer.parts());
+                var choices = layer.choices();
+                layers.addAll(choices.size() == 1 ? choices : List.of());
+            }
+        }
+        return layers;
     }
 
     boolean isRecord() {
         boolean mayBeObject = !type().matches("string|number|integer|boolean");
-        return mayBeObject && choices().isEmpty() && !properties().isEmpty();
+        return mayBeObject && choices().isEmpty() && !ownNames().isEmpty();
     }
 
-    private List<Node> types() {
+    /** The alternatives that describe a value other than null. */
+    List<Node> types() {
         return alternatives().stream()
                 .filter(each -> !isNull(each))
                 .filter(Schema::definesType)
                 .toList();
     }
 
-    private static boolean definesType(Node part) {
+    static boolean definesType(Node part) {
         return TYPE_KEYWORDS.stream().anyMatch(name -> part.at(name).exists());
     }
 
@@ -232,17 +274,30 @@ final class Schema {
         var properties = ownProperties();
         if (!properties.isEmpty()) {
             // Alternatives next to properties describe further properties.
-            merged().stream()
-                    .flatMap(part -> of(part).types().stream())
-                    .forEach(each -> of(each).ownProperties().forEach(properties::putIfAbsent));
+            MergedMembers.addAlternatives(
+                    properties, nestedAlternatives().stream().map(Schema::ownProperties).toList());
         }
         return properties;
+    }
+
+    private List<Schema> nestedAlternatives() {
+        var all = new ArrayList<>(List.of(this));
+        var seen = new HashSet<>(Set.of(node.identity()));
+        for (int i = 0; i < (node.mergesSchemas() ? all.size() : 1); i++) {
+            all.get(i).merged().stream()
+                    .flatMap(part -> of(part).types().stream())
+                    .map(Schema::of)
+                    .filter(each -> seen.add(each.node.identity()))
+                    .forEach(all::add);
+        }
+        return all.subList(1, all.size());
     }
 
     /** The fields of a form: its properties, and those of all its alternatives. */
     Map<String, Node> fields() {
         var fields = properties();
-        choices().forEach(each -> of(each).properties().forEach(fields::putIfAbsent));
+        MergedMembers.addAlternatives(
+                fields, choices().stream().map(each -> of(each).properties()).toList());
         return fields;
     }
 
@@ -251,22 +306,9 @@ final class Schema {
         for (var part : merged()) {
             part.at("properties")
                     .members()
-                    .forEach((name, each) -> properties.merge(name, each, Schema::refined));
+                    .forEach((name, each) -> properties.merge(name, each, MergedMembers::both));
         }
         return properties;
-    }
-
-    /** A repeated property without a type of its own only adds to the inherited one. */
-    private static Node refined(Node inherited, Node repeated) {
-        if (definesType(repeated)) {
-            return repeated;
-        }
-        var refined = inherited;
-        for (var each : repeated.members().entrySet()) {
-            var value = each.getValue().value();
-            refined = value.isNull() ? refined : refined.with(each.getKey(), value);
-        }
-        return refined;
     }
 
     /** The schema of additional properties; empty if there is none. */

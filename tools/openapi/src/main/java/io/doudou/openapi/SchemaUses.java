@@ -70,7 +70,10 @@ final class SchemaUses {
     }
 
     private static boolean holds(Node node, Predicate<Node> condition, Map<String, Boolean> known) {
-        if (condition.test(node)) {
+        if (condition.test(node)
+                || (node.mergesSchemas()
+                        && node.overridden().stream()
+                                .anyMatch(each -> holds(each, condition, known)))) {
             return true;
         }
         if (node.resolved().isEmpty()) {
@@ -153,6 +156,12 @@ final class SchemaUses {
         node.at("properties").members().values().stream()
                 .filter(each -> !has(each, skippedMark))
                 .forEach(parts::add);
+        if (node.mergesSchemas()
+                && LIST_KEYWORDS.stream().anyMatch(each -> node.at(each).exists())) {
+            Schema.of(node).fields().values().stream()
+                    .filter(each -> each.isMerged() && !has(each, skippedMark))
+                    .forEach(parts::add);
+        }
         if (node.at("discriminator").exists()) {
             parts.addAll(choices.records(Schema.of(node)));
         }

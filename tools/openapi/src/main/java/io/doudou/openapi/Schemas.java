@@ -6,6 +6,7 @@ import io.doudou.openapi.Declaration.Constant;
 import io.doudou.openapi.Declaration.EnumType;
 import io.doudou.openapi.Declaration.RecordType;
 import io.doudou.openapi.DocumentSources.Detail;
+import io.doudou.openapi.TypedValue.Kind;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ final class Schemas {
     private final Side side;
     private final RequestSchemas sent;
     private final Choices choices;
+    private final UnusedKeywords keywords;
 
     /** Empty for a server, and for a client with {@link Detail#FORMER_TYPES}. */
     private final Optional<CallerMembers> caller;
@@ -77,7 +79,7 @@ final class Schemas {
         this.omissions = omissions;
         this.examples = new ValueExamples(omissions);
         this.optionalMembers = new OptionalMembers(root, new Defaults(omissions));
-        this.sent = new RequestSchemas(root);
+        this.keywords = new UnusedKeywords(root);
         this.isXmlUsed = side == Side.SERVER && Media.isXmlUsed(root);
         // Swagger 2 keeps its schemas in definitions.
         var definitions = root.at("definitions");
@@ -90,6 +92,7 @@ final class Schemas {
                 .forEach(each -> uses.merge(each, 1, Integer::sum));
         boolean hasPlainTypes = side == Side.SERVER || details.contains(Detail.FORMER_TYPES);
         this.choices = new Choices(root, named, omissions, hasPlainTypes ? Side.SERVER : side);
+        this.sent = new RequestSchemas(root, choices);
         this.allowsMissing = details.contains(Detail.GAPS);
         this.caller =
                 !hasPlainTypes
@@ -130,7 +133,16 @@ final class Schemas {
      * @param hint the preferred name of an unnamed type
      */
     JavaType type(Node node, Scope scope, String hint) {
-        if (!node.exists() || depth > DEPTH_MAX) {
+        return type(node, node, scope, hint);
+    }
+
+    /** The type of a value, from one of its {@linkplain Schema#layers layers}. */
+    private JavaType type(Node value, Node node, Scope scope, String hint) {
+        if (!node.exists()) {
+            return JavaType.ANYTHING;
+        }
+        if (depth > DEPTH_MAX) {
+            omissions.add(node, "is any JSON from a depth of " + DEPTH_MAX + " levels on");
             return JavaType.ANYTHING;
         }
         depth++;
@@ -140,10 +152,11 @@ final class Schemas {
             var aliasTarget = isReference ? Optional.<Node>empty() : schema.aliasTarget();
             var type =
                     aliasTarget.isPresent()
-                            ? type(aliasTarget.get(), scope, hint)
+                            ? type(value, aliasTarget.get(), scope, hint)
                             : isDeclared(schema)
                                     ? declared(schema, isReference, scope, hint)
-                                    : plain(schema, scope, hint);
+                                    : plain(value, schema, scope, hint);
+            account(value, schema, kind(schema, type));
             return schema.isNullable() || node.isTrue("nullable") ? type.orNull() : type;
         } finally {
             while (depth == 1 && !postponed.isEmpty()) {
@@ -151,6 +164,34 @@ final class Schemas {
             }
             depth--;
         }
+    }
+
+    private Kind kind(Schema schema, JavaType type) {
+        if (isDeclared(schema)) {
+            return !schema.constants().isEmpty()
+                    ? Kind.ENUM
+                    : choices.isChoice(schema) ? Kind.CHOICE : Kind.RECORD;
+        }
+        return switch (type.text().split("<", 2)[0]) {
+            case "List" -> Kind.LIST;
+            case "Map" -> Kind.MAP;
+            case "Object" -> Kind.ANY;
+            default -> Kind.SCALAR;
+        };
+    }
+
+    /** Notes what a value has become, for {@link #reportUnused}. */
+    void account(Node value, Schema schema, Kind kind) {
+        boolean isValidated = side == Side.SERVER && sent.contains(value);
+        keywords.typed(value, new TypedValue(schema, kind, isValidated, choices));
+        if (isValidated && kind == Kind.RECORD) {
+            var _ = Constraints.memberCount(schema.node(), keywords.appliedTo(value));
+        }
+    }
+
+    /** Reports the keywords that no type follows; call it when all types are declared. */
+    void reportUnused() {
+        keywords.report(omissions);
     }
 
     private JavaType declared(Schema schema, boolean isReference, Scope scope, String hint) {
@@ -243,7 +284,7 @@ final class Schemas {
             if (schema.isClosed() && !isTooLarge(schema)) {
                 all.add(new Method.Annotation("NoOtherMembers"));
             }
-            Constraints.memberCount(schema.node()).ifPresent(all::add);
+            Constraints.memberCount(schema.node(), _ -> {}).ifPresent(all::add);
         }
         return all;
     }
@@ -268,6 +309,10 @@ final class Schemas {
             var hint = each.at("$ref").exists() ? name : TypeNames.alternative(name, each, records);
             // Not by type(), which would take a child that adds nothing for its parent.
             types.add(declared(Schema.of(each), each.at("$ref").exists(), enclosing, hint).text());
+            account(
+                    each,
+                    Schema.of(each),
+                    choices.isChoice(Schema.of(each)) ? Kind.CHOICE : Kind.RECORD);
         }
         if (caller.isPresent()) {
             return caller.get().choice(name, schema, types);
@@ -292,9 +337,10 @@ final class Schemas {
             var type = asSetIfUnique(property, partType(property, nestedScope, wireName));
             var annotations = new ArrayList<>(constraints(property, type));
             Optional.ofNullable(inXml.get(wireName)).ifPresent(annotations::add);
-            if (!sent.contains(schema)) {
+            if (!sent.contains(schema.node())) {
                 annotations.remove(Constraints.CLAMPED);
             }
+
             if (side == Side.SERVER) {
                 annotations.addAll(examples.of(property, schema, wireName, type));
             }
@@ -444,13 +490,20 @@ final class Schemas {
 
     /** The constraints of a value, which only the server checks. */
     List<Method.Annotation> constraints(Node schema, JavaType type) {
-        return side == Side.SERVER ? Constraints.of(schema, type) : List.of();
+        if (side == Side.CALLER) {
+            return List.of();
+        }
+        // The field of a form has the type of its only alternative.
+        var applied =
+                keywords.appliedTo(schema)
+                        .andThen(keywords.appliedTo(Schema.withoutEmptyText(schema)));
+        return Constraints.of(schema, type, applied);
     }
 
-    private JavaType plain(Schema schema, Scope scope, String hint) {
+    private JavaType plain(Node value, Schema schema, Scope scope, String hint) {
         var alternatives = schema.choices();
         if (alternatives.size() == 1) {
-            return type(alternatives.getFirst(), scope, hint);
+            return type(value, alternatives.getFirst(), scope, hint);
         }
         if (!alternatives.isEmpty()) {
             return common(schema, alternatives);
@@ -461,7 +514,10 @@ final class Schemas {
             return JavaType.ANYTHING.wrappedIn("java.util.Map", "String, ");
         }
         if (schema.type().isEmpty() && !schema.parts().isEmpty()) {
-            return type(schema.parts().getFirst(), scope, hint);
+            var typed =
+                    schema.parts().stream()
+                            .filter(each -> each.mergesSchemas() && Schema.definesType(each));
+            return type(value, typed.findFirst().orElse(schema.parts().getFirst()), scope, hint);
         }
         return switch (schema.type()) {
             case "array" -> {
@@ -472,7 +528,10 @@ final class Schemas {
                                 items,
                                 scope,
                                 isEnum ? Names.withoutPlural(hint) : Names.singular(hint));
-                yield element.withConstraints(constraints(items, element))
+                yield element.withConstraints(
+                                element.takesConstraints()
+                                        ? constraints(items, element)
+                                        : List.of())
                         .wrappedIn("java.util.List");
             }
             case "string" -> text(schema.format());

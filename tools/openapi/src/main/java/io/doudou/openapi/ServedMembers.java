@@ -54,11 +54,7 @@ final class ServedMembers {
     }
 
     private static boolean isMarked(Node property, String mark) {
-        var values = SchemaValues.of(property);
-        return values.at(mark).value().isTrue()
-                || values.layers().stream()
-                        .flatMap(each -> each.at("allOf").items().stream())
-                        .anyMatch(each -> SchemaUses.has(each, mark));
+        return Schema.layers(property).stream().anyMatch(each -> SchemaUses.has(each, mark));
     }
 
     private static Component marked(Component plain, boolean isRequired, Annotation mark) {

@@ -270,7 +270,7 @@ class LooseDocumentTest {
     }
 
     private static void assertRefused(String yaml, String reason) {
-        assertThatThrownBy(() -> DocumentParser.read("pets.yaml", yaml.getBytes(UTF_8)))
+        assertThatThrownBy(() -> DocumentParser.read("pets.yaml", yaml.getBytes(UTF_8), true))
                 .isInstanceOf(DocumentProblem.class)
                 .hasMessageContaining(reason);
     }

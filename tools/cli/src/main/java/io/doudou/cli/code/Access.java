@@ -49,8 +49,17 @@ public record Access(Kind kind, List<String> roles) {
     /** Whether it may admit a caller that the other rule refuses. */
     public boolean isWeakerThan(Access other) {
         return kind == other.kind
-                ? !other.roles.containsAll(roles)
+                ? !roles.stream().allMatch(other::admits)
                 : kind.compareTo(other.kind) < 0;
+    }
+
+    private boolean admits(String role) {
+        return roles.stream().anyMatch(each -> parts(role).containsAll(parts(each)));
+    }
+
+    /** The literal {@code "a && b"} stands for two roles together. */
+    private static List<String> parts(String role) {
+        return List.of(role.replace(" && ", "\"\n\"").split("\n"));
     }
 
     @Override

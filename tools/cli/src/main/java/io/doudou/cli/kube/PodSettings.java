@@ -134,7 +134,7 @@ final class PodSettings {
     }
 
     private void classify(String name, String value) {
-        if (value.equals(ExampleLogins.EXAMPLE)) {
+        if (ExampleLogins.isExample(value)) {
             examples.add(name);
         } else if (isLocal(value)) {
             local.add(name);
@@ -230,7 +230,7 @@ final class PodSettings {
     /** Whether a setting is missing, or has a value that is only for the developer's machine. */
     boolean isUnusable(String name) {
         var value = value(name);
-        return value.isEmpty() || value.equals(ExampleLogins.EXAMPLE) || isLocal(value);
+        return value.isEmpty() || ExampleLogins.isExample(value) || isLocal(value);
     }
 
     /** Names of settings whose addresses lead to the developer's machine only. */

@@ -1,5 +1,7 @@
 package io.doudou.cli.scaffold;
 
+import io.doudou.openapi.DocumentSources;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -15,7 +17,7 @@ import java.util.stream.Stream;
 public final class ExampleLogins {
 
     /** The example user and secret, which are meant only for the developer's machine. */
-    public static final String EXAMPLE = "example:example-key";
+    private static final String EXAMPLE = "example:example-key";
 
     private static final String SECRET = EXAMPLE.replaceFirst(".*:", "");
 
@@ -23,13 +25,12 @@ public final class ExampleLogins {
 
     private final List<String> keyLocations;
     private final boolean hasPasswords;
+    private final List<String> roles;
 
-    /**
-     * @param logins in the format of the client settings: {@code header X-Api-Key KEY}, {@code
-     *     bearer TOKEN}
-     */
-    public ExampleLogins(List<String> logins) {
-        var words = logins.stream().map(login -> login.split(" ")).toList();
+    /** The settings for the logins and roles of a document. */
+    public ExampleLogins(DocumentSources sources) {
+        this.roles = sources.roles();
+        var words = sources.logins().stream().map(login -> login.split(" ")).toList();
         var kinds = words.stream().map(each -> each[0]).collect(Collectors.toSet());
         boolean hasTokens = kinds.contains("bearer") || kinds.contains("oauth2");
         // Bearer comes first, because without a token it leaves the header to the others.
@@ -43,6 +44,20 @@ public final class ExampleLogins {
         this.hasPasswords = kinds.contains("basic");
     }
 
+    /** Whether a setting has only the example user, with any roles. */
+    public static boolean isExample(String value) {
+        return value.matches(EXAMPLE + "(:[^,]*)?");
+    }
+
+    private String user() {
+        return roles.isEmpty() ? EXAMPLE : EXAMPLE + ":" + String.join(" ", roles);
+    }
+
+    /** In quotes if it has spaces, for shells that read the file. */
+    private String userInFile() {
+        return roles.size() > 1 ? '"' + user() + '"' : user();
+    }
+
     private static boolean isKeyLocation(String kind) {
         return Set.of("header", "query", "cookie").contains(kind);
     }
@@ -52,28 +67,34 @@ public final class ExampleLogins {
         var options = new LinkedHashMap<String, String>();
         if (!keyLocations.isEmpty()) {
             options.put("API_KEY_IN", String.join(", ", keyLocations));
-            options.put("API_KEYS", EXAMPLE);
+            options.put("API_KEYS", user());
         }
         if (hasPasswords) {
-            options.put("PASSWORDS", EXAMPLE);
+            options.put("PASSWORDS", user());
         }
         return options;
     }
 
-    /** Whether there are several schemes, so that methods may require one of them by its role. */
+    /** Whether methods may require a scheme or a scope by its role. */
     public boolean hasSchemeRoles() {
-        return keyLocations.size() + (hasPasswords ? 1 : 0) > 1;
+        return keyLocations.size() + (hasPasswords ? 1 : 0) > 1 || !roles.isEmpty();
     }
 
     /**
-     * The login setting of a client that gets a role such as {@code header:api_key} or {@code **}.
+     * The login setting of a client that passes a rule such as {@code header:api_key} or {@code
+     * **}.
      */
-    public String clientLogin(String role) {
-        return switch (role) {
-            case "**" -> clientLogin();
-            case "basic" -> "basic " + EXAMPLE;
-            default -> role.replaceFirst(":", " ") + " " + SECRET;
-        };
+    public String clientLogin(String rule) {
+        var logins =
+                Stream.of(rule.split(" && "))
+                        .filter(role -> !role.equals("**") && !roles.contains(role))
+                        .map(
+                                role ->
+                                        role.equals("basic")
+                                                ? "basic " + EXAMPLE
+                                                : role.replaceFirst(":", " ") + " " + SECRET)
+                        .toList();
+        return logins.isEmpty() ? clientLogin() : String.join(" ", logins);
     }
 
     /** The login setting of a client that passes authentication: {@code bearer example-key}. */
@@ -109,22 +130,27 @@ public final class ExampleLogins {
                                             .map(ExampleLogins::exampleCredential)
                                             .collect(Collectors.joining(" or ")),
                                     String.join(", ", keyLocations),
-                                    EXAMPLE));
+                                    userInFile()));
         }
         if (hasPasswords) {
             lines.append(
                     """
 
                     # Callers have a name and a password, as in curl -u %1$s. The example is for this machine.
-                    GDD_LOGIN_PASSWORDS=%1$s
+                    GDD_LOGIN_PASSWORDS=%2$s
                     """
-                            .formatted(EXAMPLE));
+                            .formatted(EXAMPLE, userInFile()));
         }
         if (hasSchemeRoles()) {
             lines.append(
                             "\n"
                                     + "# Each valid credential grants the role of its scheme, which"
                                     + " @RolesAllowed may require.\n")
+                    .append(
+                            roles.isEmpty()
+                                    ? ""
+                                    : "# A token has scope:NAME for its scopes. Give a key only the"
+                                            + " scope: and scheme: roles that it needs.\n")
                     .append(SCHEME_ROLES);
         }
         return lines.toString();

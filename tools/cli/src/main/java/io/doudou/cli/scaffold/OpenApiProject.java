@@ -71,7 +71,7 @@ public record OpenApiProject(
 
     /** Adds the settings that the document needs to {@code .env} and the Dockerfile. */
     private Skeleton.File withSettings(Skeleton.File file) {
-        var logins = new ExampleLogins(sources.logins());
+        var logins = new ExampleLogins(sources);
         var text = file.content();
         var content =
                 switch (file.path()) {
