@@ -11,6 +11,8 @@ module io.doudou.core {
     exports io.doudou.call.login to
             io.doudou.gateway,
             io.doudou.http.server,
+            io.doudou.management,
+            io.doudou.mcp,
             io.doudou.security;
     exports io.doudou.codec;
     exports io.doudou.codec.binary;

@@ -22,6 +22,7 @@ import io.doudou.task.WorkerStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** The view of an application that management extensions get. */
 record ApplicationView(
@@ -46,6 +47,11 @@ record ApplicationView(
     @Override
     public Optional<NodeRecorder> recording() {
         return observers.recorder();
+    }
+
+    @Override
+    public void reportAtStart(Consumer<String> report) {
+        plan.pageReports().add(report);
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.doudou.http.loop.Engine;
 import io.doudou.http.server.HttpServer;
 import io.doudou.http.server.Listening;
 import io.doudou.http.server.ServerParts;
+import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
 import io.doudou.time.Ticker;
@@ -132,9 +133,13 @@ public final class LivePort implements AutoCloseable {
         running.reversed().forEach(Application::close);
     }
 
-    /** The addresses of the open ports. */
+    /** The addresses of the open ports, except those of management pages. */
     public synchronized List<String> addresses() {
-        return openPorts.values().stream().map(it -> it.server.address()).sorted().toList();
+        return openPorts.entrySet().stream()
+                .filter(it -> it.getKey().endsWith(HttpOptions.PORT.key()))
+                .map(it -> it.getValue().server.address())
+                .sorted()
+                .toList();
     }
 
     /** Stops the program and closes the ports. A second call does nothing. */
@@ -197,13 +202,17 @@ public final class LivePort implements AutoCloseable {
      * @throws IOException when the port cannot be opened
      */
     synchronized Listening attach(
-            Settings settings, Ticker ticker, ServerParts parts, InFlight running)
+            Settings settings,
+            Option<Integer> port,
+            Ticker ticker,
+            ServerParts parts,
+            InFlight running)
             throws IOException {
-        var hostAndPort = settings.get(HttpOptions.HOST) + ":" + settings.get(HttpOptions.PORT);
+        var hostAndPort =
+                settings.get(HttpOptions.HOST) + ":" + settings.get(port) + " " + port.key();
         var openPort = openPorts.get(hostAndPort);
         if (openPort == null) {
-            var server = new HttpServer(engine, settings, ticker, parts);
-            server.start(ServerAddress.portMax(settings));
+            var server = ServerSetup.bind(engine, settings, ticker, parts, port);
             openPort = new OpenPort(server, parts);
             openPorts.put(hostAndPort, openPort);
         } else {

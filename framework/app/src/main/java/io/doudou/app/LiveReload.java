@@ -28,7 +28,13 @@ final class LiveReload implements Host {
         var inFlight = new InFlight();
         plan.outerFilters().addFirst(_ -> inFlight);
         plan.lend(
-                server -> port.attach(plan.settings(), plan.network().ticker(), server, inFlight));
+                (server, option) ->
+                        port.attach(
+                                plan.settings(),
+                                option,
+                                plan.network().ticker(),
+                                server,
+                                inFlight));
     }
 
     @Override

@@ -28,7 +28,7 @@ record ManagementPages(
         for (var extension : extensions.all()) {
             var mount = extension.mount(application);
             plan.outerFilters().add(mount.around());
-            if (mount.port().isPresent() && hasPorts && plan.lentPort().isEmpty()) {
+            if (mount.port().isPresent() && hasPorts && separatesPages(plan)) {
                 var port = mount.port().get();
                 plan.managementPorts().put(port.option(), new ArrayList<>(mount.routes()));
                 plan.managementRoutes().addAll(port.shared());
@@ -40,5 +40,10 @@ record ManagementPages(
         for (var routes : plan.managementPorts().values()) {
             routes.addAll(everywhere);
         }
+    }
+
+    /** In development the pages are beside the services, unless their port is a public one. */
+    private static boolean separatesPages(ServerPlan plan) {
+        return plan.lentPort().isEmpty() || plan.forwarding().isPresent();
     }
 }

@@ -46,10 +46,12 @@ final class Server implements Feature {
     /**
      * A server that accepts requests.
      *
+     * @param pagesAddress that of the management pages; empty without a port
      * @param routes those on the main port
      */
     record Open(
             Listening port,
+            String pagesAddress,
             Optional<Transport.Arrivals> arrivals,
             AnnouncedAddress address,
             List<Route> routes,
@@ -76,6 +78,13 @@ final class Server implements Feature {
                         new InProcessClient(
                                 open.parts(), name, credentials, bytesMax, watchdog, ticker));
             }
+        }
+    }
+
+    @Override
+    public void report(ServerPlan plan) {
+        if (!open().pagesAddress().isEmpty()) {
+            plan.pageReports().forEach(report -> report.accept(open().pagesAddress()));
         }
     }
 

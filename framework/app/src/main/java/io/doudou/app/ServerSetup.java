@@ -6,6 +6,7 @@ import io.doudou.http.HttpOptions;
 import io.doudou.http.Route;
 import io.doudou.http.dispatch.ErrorForms;
 import io.doudou.http.dispatch.FilterSettings;
+import io.doudou.http.loop.Engine;
 import io.doudou.http.overload.LoadShedding;
 import io.doudou.http.protocol.ServedRoutes;
 import io.doudou.http.server.HttpServer;
@@ -44,7 +45,7 @@ final class ServerSetup {
     private final LoadShedding shedding;
     private final List<Route> routes;
     private final ServerParts parts;
-    private final List<HttpServer> managementServers = new ArrayList<>();
+    private final List<Listening> managementServers = new ArrayList<>();
 
     /**
      * @throws IllegalArgumentException if routes or settings contradict each other
@@ -102,11 +103,17 @@ final class ServerSetup {
         var marks = role.metadata(address.address(), () -> advertised(server.address()));
         return new Server.Open(
                 server,
+                connections.isShared() ? "" : pagesAddress(server),
                 transportListener.map(IncomingCalls.TransportListener::arrivals),
                 address.with(managementPort()).with(marks),
                 routes,
                 parts,
                 shedding);
+    }
+
+    private String pagesAddress(Listening server) {
+        var pages = managementServers.isEmpty() ? server : managementServers.getFirst();
+        return pages.address() + settings.get(HttpOptions.ROUTE_ROOT_PATH);
     }
 
     private Map<String, String> managementPort() {
@@ -118,11 +125,7 @@ final class ServerSetup {
 
     private Listening listen() {
         try {
-            if (plan.lentPort().isPresent()) {
-                return plan.lentPort().get().attach(parts);
-            }
-            var server = new HttpServer(connections.engine(), settings, ticker, parts);
-            server.start(ServerAddress.portMax(settings));
+            var server = listen(parts, HttpOptions.PORT);
             for (var entry : plan.managementPorts().entrySet()) {
                 managementServers.add(listen(entry.getKey(), entry.getValue()));
             }
@@ -135,15 +138,35 @@ final class ServerSetup {
     }
 
     /** Opens a management port, which shares memory and threads with the services. */
-    private HttpServer listen(Option<Integer> port, List<Route> pages) throws IOException {
+    private Listening listen(Option<Integer> port, List<Route> pages) throws IOException {
         var around = FilterSettings.of(plan.outerFilters(), plan.filters()).with(plan.admission());
         var dispatcher = ServerParts.of(settings, ticker, pages, around).dispatcher();
-        var server =
-                new HttpServer(
-                        connections.engine(), settings, ticker, parts.with(dispatcher), port);
-        server.start();
+        var server = listen(parts.with(dispatcher), port);
         var at = server.address() + settings.get(HttpOptions.ROUTE_ROOT_PATH);
         LOG.log(Level.INFO, "the pages of " + port.key() + " are at " + at);
+        return server;
+    }
+
+    private Listening listen(ServerParts served, Option<Integer> port) throws IOException {
+        return plan.lentPort().isPresent()
+                ? plan.lentPort().get().attach(served, port)
+                : bind(connections.engine(), settings, ticker, served, port);
+    }
+
+    /** Opens a port; only that of the services may be one of a range. */
+    static HttpServer bind(
+            Engine engine,
+            Settings settings,
+            Ticker ticker,
+            ServerParts served,
+            Option<Integer> port)
+            throws IOException {
+        var server = new HttpServer(engine, settings, ticker, served, port);
+        if (port == HttpOptions.PORT) {
+            server.start(ServerAddress.portMax(settings));
+        } else {
+            server.start();
+        }
         return server;
     }
 

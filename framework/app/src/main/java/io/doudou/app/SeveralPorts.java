@@ -1,6 +1,5 @@
 package io.doudou.app;
 
-import io.doudou.http.server.HttpServer;
 import io.doudou.http.server.Listening;
 
 import java.time.Duration;
@@ -10,7 +9,7 @@ import java.util.List;
  * The port of the services, and the separate ports of management extensions, which stay open while
  * the services drain, and close last.
  */
-record SeveralPorts(Listening services, List<HttpServer> managementServers) implements Listening {
+record SeveralPorts(Listening services, List<Listening> managementServers) implements Listening {
 
     @Override
     public String address() {
@@ -35,6 +34,6 @@ record SeveralPorts(Listening services, List<HttpServer> managementServers) impl
     @Override
     public void close() {
         services.close();
-        managementServers.forEach(HttpServer::close);
+        managementServers.forEach(Listening::close);
     }
 }

@@ -176,6 +176,6 @@ class LivePortTest {
                         Route.of("post", "POST", "/", handler).consuming(MediaType.JSON));
         var filters = FilterSettings.of(List.of(counting), List.of());
         var parts = ServerParts.of(FREE_PORT, Ticker.system(), routes, filters);
-        return live.attach(FREE_PORT, Ticker.system(), parts, running);
+        return live.attach(FREE_PORT, HttpOptions.PORT, Ticker.system(), parts, running);
     }
 }

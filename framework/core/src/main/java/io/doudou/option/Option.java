@@ -1,6 +1,7 @@
 package io.doudou.option;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 
 import org.jspecify.annotations.Nullable;
 
@@ -105,7 +106,21 @@ public final class Option<T> {
      * name a file that has it.
      */
     public Option<T> secret() {
-        return with(new OptionInfo(true, info.otherKeys(), info.about()));
+        return with(new OptionInfo(Secrecy.SECRET, info.otherKeys(), info.about()));
+    }
+
+    /**
+     * Lets the management pages show the value. They mask the text of a program's other options.
+     */
+    @Experimental
+    public Option<T> notSecret() {
+        return with(new OptionInfo(Secrecy.NOT_SECRET, info.otherKeys(), info.about()));
+    }
+
+    /** Whether {@link #notSecret} was called. */
+    @Experimental
+    public boolean isDeclaredNotSecret() {
+        return info.secrecy() == Secrecy.NOT_SECRET;
     }
 
     /**
@@ -117,12 +132,12 @@ public final class Option<T> {
     public Option<T> orKey(String other) {
         var more = new ArrayList<>(info.otherKeys());
         more.add(other);
-        return with(new OptionInfo(info.secret(), List.copyOf(more), info.about()));
+        return with(new OptionInfo(info.secrecy(), List.copyOf(more), info.about()));
     }
 
     /** Returns a copy with a description for {@code --help}, for application-defined options. */
     public Option<T> about(String sentence) {
-        return with(new OptionInfo(info.secret(), info.otherKeys(), sentence));
+        return with(new OptionInfo(info.secrecy(), info.otherKeys(), sentence));
     }
 
     private Option<T> with(OptionInfo others) {
@@ -154,7 +169,7 @@ public final class Option<T> {
     }
 
     public boolean isSecret() {
-        return info.secret();
+        return info.secrecy() == Secrecy.SECRET;
     }
 
     /** The name on the command line, without the two dashes. */
@@ -224,8 +239,8 @@ public final class Option<T> {
         }
     }
 
-    private record OptionInfo(boolean secret, List<String> otherKeys, String about) {
-        static final OptionInfo NONE = new OptionInfo(false, List.of(), "");
+    private record OptionInfo(Secrecy secrecy, List<String> otherKeys, String about) {
+        static final OptionInfo NONE = new OptionInfo(Secrecy.UNKNOWN, List.of(), "");
     }
 
     /** An inclusive range; a null {@code max} means no upper bound. */
@@ -236,5 +251,11 @@ public final class Option<T> {
             var ordered = (Comparable<T>) value;
             return ordered.compareTo(min) >= 0 && (max == null || ordered.compareTo(max) <= 0);
         }
+    }
+
+    private enum Secrecy {
+        SECRET,
+        NOT_SECRET,
+        UNKNOWN
     }
 }

@@ -1,12 +1,16 @@
 package io.doudou.gateway;
 
+import io.doudou.http.HttpOptions;
 import io.doudou.http.Route;
 import io.doudou.management.ManagementOptions;
 import io.doudou.option.Settings;
 
 import java.util.Set;
 
-/** Keeps the management pages of a gateway off its public port, unless they require a login. */
+/**
+ * Keeps the management pages of a gateway off its public port. There a browser would send their
+ * password to the services too, and let the scripts of those read them.
+ */
 record ManagementAccess(Settings settings) {
 
     /** They reveal nothing, and load balancers ask for them on the port that they balance. */
@@ -17,11 +21,9 @@ record ManagementAccess(Settings settings) {
                     "/go-doudou/health/live",
                     "/go-doudou/health/ready");
 
-    /** Moves open pages to a free port, which the registry announces for the console. */
+    /** Moves the pages to a free port, which the registry announces for the console. */
     Settings withOwnPort() {
-        return settings.get(ManagementOptions.ENABLE)
-                        && !hasLogin()
-                        && !settings.has(ManagementOptions.PORT)
+        return settings.get(ManagementOptions.ENABLE) && !settings.has(ManagementOptions.PORT)
                 ? settings.with(ManagementOptions.PORT, 0)
                 : settings;
     }
@@ -29,7 +31,12 @@ record ManagementAccess(Settings settings) {
     boolean isPublic(Route route) {
         var path = route.path();
         var isPage = path.startsWith("/go-doudou") || path.startsWith("/health");
-        return !isPage || PROBES.contains(path) || hasLogin();
+        return !isPage || PROBES.contains(path) || (isOnePortChosen() && hasLogin());
+    }
+
+    private boolean isOnePortChosen() {
+        int port = settings.get(ManagementOptions.PORT);
+        return port != 0 && port == settings.get(HttpOptions.PORT);
     }
 
     private boolean hasLogin() {

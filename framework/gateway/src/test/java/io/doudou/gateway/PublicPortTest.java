@@ -4,6 +4,7 @@ import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.app.LivePort;
 import io.doudou.gateway.routing.GatewayRoutes;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
@@ -62,9 +63,33 @@ class PublicPortTest {
     }
 
     @Test
-    void managementPagesWithALoginAskForIt() throws Exception {
+    void aLoginDoesNotMoveThemThere() throws Exception {
+        for (var enabled : List.of("true", "false")) {
+            var settings = Map.of("GDD_MANAGE_ENABLE", enabled, "GDD_MANAGE_PASS", "b");
+            var gateway = Gateway.on(cluster.alone(settings)).start();
+            cluster.await(gateway, "/health/ready", 200);
+
+            for (var page : PAGES) {
+                assertThat(cluster.get(gateway, page).statusCode()).as(page).isEqualTo(404);
+            }
+        }
+    }
+
+    @Test
+    void managementPagesThatAreSetToThePublicPortAskForTheLogin() throws Exception {
+        var port = "" + FreePort.find();
         var settings =
-                Map.of("GDD_MANAGE_ENABLE", "true", "GDD_MANAGE_USER", "a", "GDD_MANAGE_PASS", "b");
+                Map.of(
+                        "GDD_MANAGE_ENABLE",
+                        "true",
+                        "GDD_MANAGE_USER",
+                        "a",
+                        "GDD_MANAGE_PASS",
+                        "b",
+                        "GDD_PORT",
+                        port,
+                        "GDD_MANAGE_PORT",
+                        port);
         var gateway = Gateway.on(cluster.alone(settings)).start();
         var login = Base64.getEncoder().encodeToString("a:b".getBytes(StandardCharsets.UTF_8));
 
@@ -79,6 +104,27 @@ class PublicPortTest {
                                         "Basic " + login)
                                 .body())
                 .contains("GDD_GATEWAY_STATIC");
+    }
+
+    @Test
+    void underLiveReloadThePagesKeepAPortOfTheirOwn() throws Exception {
+        var port = "" + FreePort.find();
+        var page = URI.create("http://127.0.0.1:" + port + "/go-doudou/config.json").toURL();
+        var settings = Map.of("GDD_MANAGE_ENABLE", "true", "GDD_MANAGE_PORT", port);
+        try (var live = new LivePort(() -> {})) {
+            for (int version = 1; version <= 2; version++) {
+                live.hold();
+                live.stop();
+                live.run(() -> Gateway.on(cluster.alone(settings)).start());
+
+                try (var content = page.openStream()) {
+                    assertThat(content)
+                            .asString(StandardCharsets.UTF_8)
+                            .contains("GDD_GATEWAY_STATIC");
+                }
+                assertThat(live.addresses()).singleElement().asString().doesNotEndWith(port);
+            }
+        }
     }
 
     @Test

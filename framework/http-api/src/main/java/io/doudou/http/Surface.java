@@ -16,6 +16,7 @@ import io.doudou.task.WorkerStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -138,6 +139,14 @@ public interface Surface {
         /** Makes the node's entry in the registry follow these checks. Called while mounting. */
         @Experimental
         default void follow(CriticalChecks checks) {}
+
+        /**
+         * Adds to the output of the start. Called while mounting.
+         *
+         * @param report gets the address of the management pages on this machine
+         */
+        @Experimental
+        default void reportAtStart(Consumer<String> report) {}
 
         /** The recorder of the console; empty if nothing is recorded. */
         @Experimental

@@ -4,6 +4,7 @@ import io.doudou.codec.tree.Json;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Surface;
+import io.doudou.management.console.ShownSettings;
 import io.doudou.option.Setting;
 
 /** Lists the settings in force and where each comes from; secrets are masked. */
@@ -17,7 +18,7 @@ final class ConfigPage {
 
     /** The settings as JSON. */
     Response json(Request request) {
-        var settings = application.settings().list(application.options());
+        var settings = ShownSettings.of(application.settings(), application.options());
         var tree = settings.stream().<Json>map(ConfigPage::tree).toList();
         return JsonResponse.of(200, new Json.Elements(tree));
     }

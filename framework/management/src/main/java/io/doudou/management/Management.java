@@ -1,6 +1,7 @@
 package io.doudou.management;
 
 import io.doudou.api.Internal;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.http.Access;
 import io.doudou.http.Filter;
 import io.doudou.http.Handler;
@@ -13,6 +14,7 @@ import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -70,11 +72,29 @@ public final class Management implements Surface, NodeRecorder.Source {
                             route -> Mount.NO_FILTER,
                             application);
         }
+        if (!ManagementOptions.hasLogin(application.settings())) {
+            application.reportAtStart(address -> reportToken(address, application.settings()));
+        }
         var metrics = new RequestMetrics(ticker);
         return mounted(
                 routes(application, metrics),
                 route -> around(route, metrics, application),
                 application);
+    }
+
+    private static void reportToken(String address, Settings settings) {
+        var log = System.getLogger(Management.class.getName());
+        log.log(
+                Level.INFO,
+                "the console is at " + address + BASE + "/#token=" + ConsoleToken.ofUser());
+        if (ManagementOptions.trustsLoopback(settings)
+                && !settings.has(ManagementOptions.TRUST_LOOPBACK)) {
+            log.log(
+                    Level.WARNING,
+                    "requests from this machine, also those of a proxy, get traces and dead letters"
+                        + " without the console's token; set GDD_MANAGE_TRUST_LOOPBACK=false, or a"
+                        + " login");
+        }
     }
 
     /** Health probes stay on the port of the services, whose state load balancers need. */

@@ -1,6 +1,7 @@
 package io.doudou.management;
 
 import io.doudou.api.Api;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.http.HttpOptions;
 import io.doudou.management.console.ConsoleSettings;
 import io.doudou.option.Option;
@@ -72,9 +73,28 @@ public final class ManagementOptions {
             Option.duration("GDD_MANAGE_PEER_TIMEOUT", Duration.ofMillis(700))
                     .within(Duration.ofMillis(10), Duration.ofMinutes(1));
 
+    /**
+     * Without a login, lets requests from this machine read traces and dead letters, and make
+     * changes, without the console's token. A proxy on this machine then does so for all its
+     * visitors, so turn it off, as new projects do. Unless chosen, it is off with {@code
+     * GDD_HTTP_TRUSTED_PROXIES}.
+     */
+    public static final Option<Boolean> TRUST_LOOPBACK =
+            Option.flag("GDD_MANAGE_TRUST_LOOPBACK", true);
+
     /** All options of this module. */
     public static final List<Option<?>> ALL =
-            List.of(ENABLE, PORT, USER, PASS, OTHER_PASS, ROLE, RECORD, KEY, PEER_TIMEOUT);
+            List.of(
+                    ENABLE,
+                    PORT,
+                    USER,
+                    PASS,
+                    OTHER_PASS,
+                    ROLE,
+                    RECORD,
+                    KEY,
+                    PEER_TIMEOUT,
+                    TRUST_LOOPBACK);
 
     private static final int KEY_CHARS_MIN = 16;
 
@@ -90,7 +110,7 @@ public final class ManagementOptions {
             throw new IllegalArgumentException(
                     KEY.key() + " must have at least " + KEY_CHARS_MIN + " characters");
         }
-        if (!ofConsole(settings).hasLogin()) {
+        if (!hasLogin(settings)) {
             throw new IllegalArgumentException(
                     "%s is set, but the management pages have no login, so they would show other nodes to everyone; set %s and %s, or %s"
                             .formatted(KEY.key(), USER.key(), PASS.key(), ROLE.key()));
@@ -104,8 +124,20 @@ public final class ManagementOptions {
                 settings.get(OTHER_PASS),
                 settings.get(ROLE),
                 settings.get(KEY),
+                hasLogin(settings) ? "" : ConsoleToken.ofUser(),
+                trustsLoopback(settings),
                 settings.get(PORT),
                 settings.get(PEER_TIMEOUT));
+    }
+
+    static boolean hasLogin(Settings settings) {
+        return !settings.get(PASS).isBlank() || !settings.get(ROLE).isEmpty();
+    }
+
+    static boolean trustsLoopback(Settings settings) {
+        return settings.has(TRUST_LOOPBACK)
+                ? settings.get(TRUST_LOOPBACK)
+                : settings.get(HttpOptions.TRUSTED_PROXIES).isBlank();
     }
 
     /** Whether the pages are on another port than the services. */

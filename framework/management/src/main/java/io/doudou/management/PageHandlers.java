@@ -115,12 +115,7 @@ final class PageHandlers {
         return request -> {
             ConsoleAccess.requireSameOrigin(request);
             if (!access.isTrusted(request)) {
-                throw new Fault(
-                        403,
-                        "events.no-login",
-                        "Dead letters are served to other machines, or at another name than"
-                                + " localhost, only with a login; set GDD_MANAGE_USER and"
-                                + " GDD_MANAGE_PASS, or GDD_MANAGE_ROLE.");
+                throw new Fault(403, "events.no-login", ConsoleAccess.LOGIN_NEEDED);
             }
             return page.handle(request);
         };

@@ -148,7 +148,7 @@ final class McpServer implements Protocol.Server {
         return new Request(
                 head.method(),
                 Target.of(head.target()).path().substring(root.length()),
-                "",
+                Target.of(head.target()).query(),
                 Map.of(),
                 headers,
                 new Body.Bytes(incoming.content()),

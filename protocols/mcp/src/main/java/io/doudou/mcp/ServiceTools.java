@@ -11,6 +11,7 @@ import io.doudou.http.tool.OfferedTool;
 import io.doudou.http.tool.ToolEntry;
 
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -34,15 +35,26 @@ final class ServiceTools {
         }
         var names = application.services().stream().map(Routes::service).distinct();
         var name = names.collect(Collectors.joining(", "));
-        var all = new TreeMap<>(tools);
-        if (application.settings().get(McpOptions.CONSOLE)) {
-            new ConsoleTools(dispatcher).all().forEach(tool -> add(tool, "the console", all));
+        var hasConsole = application.settings().get(McpOptions.CONSOLE);
+        if (hasConsole) {
+            // Refuses a missing console and clashing names at the start.
+            withConsole(tools, new ConsoleTools(dispatcher, ""));
         }
         return new McpServer(
                 name.isEmpty() ? "doudou" : name,
                 application.settings(),
                 dispatcher,
-                request -> ConsoleTools.isLocal(request) ? all : tools);
+                request ->
+                        hasConsole && ConsoleTools.isLocal(request)
+                                ? withConsole(tools, new ConsoleTools(dispatcher, request.query()))
+                                : tools);
+    }
+
+    private static SortedMap<String, OfferedTool> withConsole(
+            SortedMap<String, OfferedTool> tools, ConsoleTools console) {
+        var all = new TreeMap<>(tools);
+        console.all().forEach(tool -> add(tool, "the console", all));
+        return all;
     }
 
     private static void add(OfferedTool tool, String owner, Map<String, OfferedTool> tools) {

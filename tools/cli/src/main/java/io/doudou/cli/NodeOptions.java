@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import io.doudou.cli.events.ManagementClient;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.run.ConsoleAddress;
 import io.doudou.option.Settings;
 
 import picocli.CommandLine.Option;
@@ -35,10 +36,19 @@ final class NodeOptions {
     }
 
     ManagementClient client(CommandContext context) {
+        return client(context, node);
+    }
+
+    /** For questions that any node answers: by default, the console of this folder's run. */
+    ManagementClient consoleClient(CommandContext context) {
+        return client(context, node.or(() -> ConsoleAddress.find(context.folder())));
+    }
+
+    private static ManagementClient client(CommandContext context, Optional<String> node) {
         try {
             var settings = Settings.load(new String[0], context.environment(), context.folder());
             return new ManagementClient(
-                    node.orElseGet(() -> local(settings)), login(context, settings));
+                    node.orElseGet(() -> local(settings)), login(context, settings), settings);
         } catch (IllegalArgumentException wrong) {
             throw new Failure(String.valueOf(wrong.getMessage()), wrong);
         }

@@ -53,7 +53,13 @@ final class RunFile implements Callable<Integer> {
 
     /** The settings that {@code svc init} gives a new project. */
     private static final Map<String, String> SETTINGS =
-            Map.of("GDD_HOST", "127.0.0.1", "GDD_MANAGE_ENABLE", "true");
+            Map.of(
+                    "GDD_HOST",
+                    "127.0.0.1",
+                    "GDD_MANAGE_ENABLE",
+                    "true",
+                    "GDD_MANAGE_TRUST_LOOPBACK",
+                    "false");
 
     private final CommandContext context;
     private final Terminal terminal;

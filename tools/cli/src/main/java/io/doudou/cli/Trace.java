@@ -47,7 +47,7 @@ final class Trace implements Runnable {
 
     @Override
     public void run() {
-        var client = options.client(context);
+        var client = options.consoleClient(context);
         var text = new TraceText(context.terminal());
         // Nodes that were never asked may be late the first time.
         var failed = list(client, "failed");

@@ -4,7 +4,9 @@ import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.cli.project.FileTree;
+import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,6 +19,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 
 /** {@code doudou run} in a folder with two projects of {@code svc init}; one calls the other. */
 @Timeout(900)
@@ -104,7 +107,18 @@ class RunFolderTest {
             run.awaitTool(run.address("agents"), "console_traces", "{}", "GET /buyer");
             assertThat(run.output()).doesNotContain("Maven");
             run.awaitResponse("console", "api/map", "service:usersvc");
-            assertThat(run.address("agents")).endsWith("/mcp");
+            assertThat(run.address("agents")).endsWith("/mcp?token=" + ConsoleToken.ofUser());
+            assertThat(run.address("console")).endsWith("/#token=" + ConsoleToken.ofUser());
+            assertThat(run.get("console", "api/traces")).startsWith("403");
+            assertThat(
+                            CommandRun.of(
+                                            new ProjectShell(),
+                                            folder.resolve(USERS),
+                                            Map.of(),
+                                            Ticker.system(),
+                                            "trace")
+                                    .output())
+                    .contains("GET /buyer");
 
             save(users, "Ada Lovelace", "Ada King");
             run.awaitResponse(ORDERS, BUYER, "buyer Ada King");

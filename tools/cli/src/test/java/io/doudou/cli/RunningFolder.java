@@ -54,7 +54,9 @@ final class RunningFolder implements AutoCloseable {
 
     /** Status and body of a GET; the exception if there is no response. */
     String get(String name, String path) throws InterruptedException {
-        var request = HttpRequest.newBuilder(URI.create(address(name) + path)).timeout(TIMEOUT);
+        var request =
+                HttpRequest.newBuilder(URI.create(address(name).replaceFirst("#.*", "") + path))
+                        .timeout(TIMEOUT);
         try {
             var response = client.send(request.build(), BodyHandlers.ofString());
             return response.statusCode() + " " + response.body();

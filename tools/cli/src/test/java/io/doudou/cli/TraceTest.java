@@ -11,6 +11,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
+import io.doudou.testkit.Certificate;
 import io.doudou.testkit.FreePort;
 import io.doudou.time.Ticker;
 
@@ -24,6 +25,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +63,8 @@ class TraceTest {
                         "true",
                         "GDD_MANAGE_PEER_TIMEOUT",
                         "1m",
+                        "GDD_MANAGE_TRUST_LOOPBACK",
+                        "false",
                         "GDD_REGISTRY",
                         "gossip",
                         "GDD_MEM_BIND",
@@ -137,6 +141,26 @@ class TraceTest {
         var run = doudou("trace", "--node", web.address() + "/front-door");
         assertThat(run.status()).isEqualTo(1);
         assertThat(run.output()).contains("does not show its traces", "Under doudou run");
+    }
+
+    @Test
+    void aPrivateCertificateIsTrustedAsClientsDo() throws Exception {
+        var own = Certificate.make(folder, "ip:127.0.0.1");
+        var tls =
+                Map.of(
+                        "GDD_MANAGE_ENABLE",
+                        "true",
+                        "GDD_HTTP_TLS_CERTIFICATE",
+                        "" + own.certificate(),
+                        "GDD_HTTP_TLS_KEY",
+                        "" + own.key());
+        try (var node = Application.onFreePort(Settings.load(new String[0], tls, folder)).start()) {
+            assertThat(doudou("trace", "--node", node.address()).output())
+                    .contains("GDD_CLIENT_TRUST");
+
+            Files.writeString(folder.resolve(".env"), "GDD_CLIENT_TRUST=" + own.certificate());
+            assertThat(doudou("trace", "--node", node.address()).status()).isZero();
+        }
     }
 
     @Test

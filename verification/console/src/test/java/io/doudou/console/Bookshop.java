@@ -6,12 +6,14 @@ import static java.lang.System.Logger.Level.INFO;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.app.Application;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.codec.tree.Json;
 import io.doudou.codec.tree.TreeParser;
 import io.doudou.data.Database;
 import io.doudou.job.Job;
 import io.doudou.job.Schedule;
 import io.doudou.option.Settings;
+import io.doudou.testkit.Browser;
 import io.doudou.testkit.FreePort;
 
 import java.net.URI;
@@ -136,6 +138,7 @@ final class Bookshop implements AutoCloseable {
         settings.put("GDD_MEM_SEED", nodes.isEmpty() ? "" : "127.0.0.1:" + seedPort);
         settings.put("GDD_MANAGE_ENABLE", "true");
         settings.put("GDD_MANAGE_PEER_TIMEOUT", "1m");
+        settings.put("GDD_MANAGE_TRUST_LOOPBACK", "false");
         settings.putAll(own);
         var app = Application.onFreePort(Settings.load(new String[0], settings, folder));
         nodes.add(app);
@@ -145,6 +148,12 @@ final class Bookshop implements AutoCloseable {
     /** The address of the console, on the node of the storefront. */
     String console() {
         return storefront.address() + "/go-doudou/";
+    }
+
+    /** Opens the address that a node prints at its start. */
+    void logIn(Browser browser) throws Exception {
+        browser.open(console() + "#token=" + ConsoleToken.ofUser());
+        browser.await("location.hash === '#/'");
     }
 
     /** A response of the console's API. */
@@ -168,7 +177,9 @@ final class Bookshop implements AutoCloseable {
     }
 
     private HttpResponse<String> send(String method, String address) throws Exception {
-        var request = HttpRequest.newBuilder(URI.create(address));
+        var request =
+                HttpRequest.newBuilder(URI.create(address))
+                        .header(ConsoleToken.HEADER, ConsoleToken.ofUser());
         return client.send(
                 request.method(method, BodyPublishers.noBody()).build(), BodyHandlers.ofString());
     }

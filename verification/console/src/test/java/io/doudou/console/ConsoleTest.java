@@ -42,6 +42,7 @@ class ConsoleTest {
     void start(@TempDir Path folder) throws Exception {
         browser = Browser.open(folder);
         shop = new Bookshop(folder.resolve("shop"));
+        shop.logIn(browser);
     }
 
     /** A violation of the content security policy is one of these problems. */

@@ -32,6 +32,7 @@ class Screenshots {
             shop.startAdvisor();
             shop.failingMails.set(2);
             browser.resize(1440, 860);
+            shop.logIn(browser);
             browser.open(shop.console() + "#/service/orders");
             sendRequests(shop);
             var failed = shop.api("traces?kind=failed&route=checkout").at("traces").elements();

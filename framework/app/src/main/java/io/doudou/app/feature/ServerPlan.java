@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -40,6 +41,7 @@ public final class ServerPlan {
     private final List<Route> managementRoutes = new ArrayList<>();
     private final Map<Option<Integer>, List<Route>> managementPorts = new LinkedHashMap<>();
 
+    private final List<Consumer<String>> pageReports = new ArrayList<>();
     private List<Routes> services;
     private Admission admission = Admission.open();
     private List<LoginScheme> logins = List.of();
@@ -55,7 +57,7 @@ public final class ServerPlan {
     /** A port that outlives the application. */
     @FunctionalInterface
     public interface LentPort {
-        Listening attach(ServerParts server) throws IOException;
+        Listening attach(ServerParts server, Option<Integer> port) throws IOException;
     }
 
     public ServerPlan(
@@ -107,6 +109,11 @@ public final class ServerPlan {
     /** The routes of further ports, by the option that names the port. Features add to the map. */
     public Map<Option<Integer>, List<Route>> managementPorts() {
         return managementPorts;
+    }
+
+    /** Each is told the address of the management pages, for the output of the start. */
+    public List<Consumer<String>> pageReports() {
+        return pageReports;
     }
 
     public void admit(Admission rules, List<LoginScheme> schemes) {

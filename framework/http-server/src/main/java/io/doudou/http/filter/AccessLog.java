@@ -27,7 +27,7 @@ import java.util.function.LongConsumer;
  * {@code io.doudou.http.access}.
  *
  * @param ticker measures durations
- * @param secrets the query parameters whose values are not logged
+ * @param secrets the query parameters whose values are never logged, even if they look harmless
  */
 public record AccessLog(Ticker ticker, Set<String> secrets) implements Filter {
 

@@ -98,6 +98,19 @@ class AccessLogTest {
     }
 
     @Test
+    void onlyValuesThatAreKnownToBeHarmlessAreLogged() throws Exception {
+        logged(
+                "/a",
+                "access_token=t&password=p&code=123456&page=2&all=true&0123456789abcdef",
+                Response.noContent());
+
+        assertThat(lines)
+                .singleElement()
+                .asString()
+                .contains("?access_token=***&password=***&code=***&page=2&all=true&***\t");
+    }
+
+    @Test
     void aStreamIsLoggedOnceWhenItIsComplete() throws Exception {
         var response = logged("/file", "", Response.download(Download.of("x", "x/y", new byte[3])));
         assertThat(lines).isEmpty();

@@ -1,25 +1,31 @@
 package io.doudou.management.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.api.Internal;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.fault.Fault;
 import io.doudou.http.Request;
 
-import java.net.InetAddress;
+import java.security.MessageDigest;
 import java.util.regex.Pattern;
 
 /**
  * Decides which requests get users' data and may change something: with a login, all that have
- * passed it; without one, only those from this machine. Never those that a page of another site has
- * sent, because a browser adds a remembered login to them. Immutable.
+ * passed it; without one, only those from this machine that have its {@link ConsoleToken}. Never
+ * those that a page of another site has sent, because a browser adds a remembered login to them.
+ * Immutable.
  */
 @Internal
 public final class ConsoleAccess {
 
-    /** The refusal of a request that has no login and is not from this machine. */
-    static final String LOGIN_NEEDED =
+    /** The refusal of a request that has no login and is not from a user of this machine. */
+    public static final String LOGIN_NEEDED =
             "Without a login, traces, logs, error texts and dead letters are shown, and changes are"
-                    + " made, only on this machine: at localhost, and not through a proxy. Set"
-                    + " GDD_MANAGE_USER and GDD_MANAGE_PASS, or GDD_MANAGE_ROLE.";
+                + " made, only at localhost, with the console's token. Open the address that the"
+                + " node printed at its start, or send the token in the header"
+                + " Doudou-Console-Token. For other machines and proxies, set GDD_MANAGE_USER and"
+                + " GDD_MANAGE_PASS, or GDD_MANAGE_ROLE.";
 
     /** Headers that show a proxy, which may be on this machine while its client is not. */
     private static final Pattern FORWARDING =
@@ -29,15 +35,24 @@ public final class ConsoleAccess {
 
     private static final Pattern PORT = Pattern.compile(":[0-9]{1,5}$");
 
-    private final boolean hasLogin;
+    private final ConsoleSettings settings;
 
     public ConsoleAccess(ConsoleSettings settings) {
-        this.hasLogin = settings.hasLogin();
+        this.settings = settings;
     }
 
     /** Whether a request, which has passed the login if there is one, gets users' data. */
     public boolean isTrusted(Request request) {
-        return hasLogin ? !isCrossSite(request) : isLocal(request);
+        if (settings.hasLogin()) {
+            return !isCrossSite(request);
+        }
+        return isLocal(request) && (settings.trustsLoopback() || hasToken(request));
+    }
+
+    private boolean hasToken(Request request) {
+        var given = request.headers().first(ConsoleToken.HEADER).orElse("");
+        return !given.isEmpty()
+                && MessageDigest.isEqual(settings.token().getBytes(UTF_8), given.getBytes(UTF_8));
     }
 
     /**
@@ -72,9 +87,9 @@ public final class ConsoleAccess {
      * not prove it: a proxy may have opened it, or a browser for a page of another site, whose name
      * may even resolve to this machine (DNS rebinding).
      */
-    public static boolean isLocal(Request request) {
+    private static boolean isLocal(Request request) {
         var headers = request.headers();
-        return isLoopbackAddress(request.remoteAddress())
+        return ConsoleToken.appliesTo(request.remoteAddress())
                 && headers.names().stream().noneMatch(FORWARDING.asMatchPredicate())
                 && headers.first("Host").filter(ConsoleAccess::isLoopbackHost).isPresent()
                 && headers.all("Origin").stream().allMatch(origin -> isOwn(origin, request))
@@ -97,15 +112,6 @@ public final class ConsoleAccess {
     }
 
     private static boolean isLoopbackHost(String authority) {
-        var host = PORT.matcher(authority).replaceFirst("");
-        return host.equalsIgnoreCase("localhost") || isLoopbackAddress(host);
-    }
-
-    private static boolean isLoopbackAddress(String literal) {
-        try {
-            return InetAddress.ofLiteral(literal).isLoopbackAddress();
-        } catch (IllegalArgumentException noAddress) {
-            return false;
-        }
+        return ConsoleToken.appliesTo(PORT.matcher(authority).replaceFirst(""));
     }
 }

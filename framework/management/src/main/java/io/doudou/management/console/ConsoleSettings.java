@@ -9,6 +9,8 @@ import java.time.Duration;
  *
  * @param otherPassword accepted too, but never sent
  * @param key the secret by which nodes know each other
+ * @param token stands in for a login on this machine; empty if there is a login
+ * @param trustsLoopback whether requests of this machine need no token
  * @param pagesPort the port of this node's pages
  * @param peerTimeout how long a page waits for other nodes
  */
@@ -19,6 +21,8 @@ public record ConsoleSettings(
         String otherPassword,
         String role,
         String key,
+        String token,
+        boolean trustsLoopback,
         int pagesPort,
         Duration peerTimeout) {
 

@@ -33,7 +33,7 @@ final class PeerClient {
     private final String ownRoot;
 
     PeerClient(Settings settings, ConsoleSettings console, Optional<Seal> seal) {
-        this.http = new PeerHttp(settings);
+        this.http = new PeerHttp(settings, console.token());
         this.seal = seal;
         this.lacksKey = seal.isEmpty() && console.hasLogin();
         this.ownPagesPort = console.pagesPort();

@@ -32,6 +32,7 @@ final class PeerEndpoint {
 
     private final OwnAnswers answers;
     private final Tickets tickets;
+    private final ConsoleAccess access;
     private final Optional<Seal> seal;
     private final Optional<Seal> otherSeal;
     private final boolean hasLogin;
@@ -46,6 +47,7 @@ final class PeerEndpoint {
             Ticker ticker) {
         this.answers = answers;
         this.tickets = tickets;
+        this.access = new ConsoleAccess(settings);
         this.seal = seal;
         this.otherSeal = Seal.ofOtherPassword(settings);
         this.hasLogin = settings.hasLogin();
@@ -81,7 +83,7 @@ final class PeerEndpoint {
 
     /** The user must be on the machine of the asking node, and that node on this machine. */
     private Response plain(Json question, Request request) throws InterruptedException {
-        var isLocal = ConsoleAccess.isLocal(request);
+        var isLocal = access.isTrusted(request);
         return respond(
                 Question.read(question).map(asked -> isLocal ? asked : asked.untrusted()),
                 answer -> Json.object().put("plain", answer));

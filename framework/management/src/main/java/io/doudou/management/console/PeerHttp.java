@@ -1,5 +1,6 @@
 package io.doudou.management.console;
 
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.codec.tree.Json;
 import io.doudou.codec.tree.MalformedJsonException;
 import io.doudou.http.ClientOptions;
@@ -17,9 +18,9 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Sends requests to other nodes: directly, with the TLS settings of clients, without credentials,
- * and without following redirects. It does not use the application's clients, whose filters would
- * add the user's token and record the calls. Thread-safe.
+ * Sends requests to other nodes: directly, with the TLS settings of clients, without a login, and
+ * without following redirects. It does not use the application's clients, whose filters would add
+ * the user's token and record the calls. Thread-safe.
  */
 final class PeerHttp {
 
@@ -50,7 +51,13 @@ final class PeerHttp {
     /** Its connections and its thread end when it is no longer referenced. */
     private final HttpClient client;
 
-    PeerHttp(Settings settings) {
+    private final String token;
+
+    /**
+     * @param token sent only to nodes on a loopback address; empty if there is none
+     */
+    PeerHttp(Settings settings, String token) {
+        this.token = token;
         var tls =
                 Trust.context(
                         settings,
@@ -74,6 +81,9 @@ final class PeerHttp {
     Received post(URI target, Json body, AtomicLong budget)
             throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(target).header("Content-Type", "application/json");
+        if (!token.isEmpty() && ConsoleToken.appliesTo(target.getHost())) {
+            request.header(ConsoleToken.HEADER, token);
+        }
         return send(request.POST(BodyPublishers.ofByteArray(PeerEndpoint.bytes(body))), budget);
     }
 

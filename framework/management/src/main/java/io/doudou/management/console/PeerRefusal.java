@@ -20,8 +20,8 @@ enum PeerRefusal {
             "It has another GDD_MANAGE_KEY, or without one another GDD_MANAGE_USER or"
                     + " GDD_MANAGE_PASS. Give all nodes the same."),
     NOT_LOCAL(
-            "Without a login, it shows this and makes changes only on its own machine. Give all"
-                    + " nodes the same GDD_MANAGE_USER and GDD_MANAGE_PASS."),
+            "Without a login, it shows this and makes changes only for programs of its own user and"
+                    + " machine. Give all nodes the same GDD_MANAGE_USER and GDD_MANAGE_PASS."),
     STALE("It got the change too late or twice, or has restarted. Try again."),
     UNKNOWN_QUESTION("It runs an older release, which cannot answer this.");
 

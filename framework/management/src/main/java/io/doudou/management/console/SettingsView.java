@@ -32,7 +32,7 @@ final class SettingsView {
     /** The settings of this node. */
     static Json ofNode(Surface.Mounted application) {
         var settings = new ArrayList<Json>();
-        for (var setting : application.settings().list(application.options())) {
+        for (var setting : ShownSettings.of(application.settings(), application.options())) {
             settings.add(
                     Json.object()
                             .put("key", setting.key())

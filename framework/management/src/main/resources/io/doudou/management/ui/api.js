@@ -1,6 +1,7 @@
 // Calls the HTTP API of the node that served the page.
 
 import { search } from "./router.js";
+import { tokenHeaders } from "./token.js";
 
 const TIMEOUT_MILLIS = 15000;
 
@@ -13,7 +14,8 @@ export function endpoint(path, query = {}) {
 export async function request(url, method = "GET") {
   // The address of the page may have a password in it, which fetch refuses in a URL.
   const address = new URL(url, location.origin + location.pathname);
-  const response = await fetch(address, { method, signal: AbortSignal.timeout(TIMEOUT_MILLIS) }).catch(() => null);
+  const options = { method, headers: tokenHeaders(), signal: AbortSignal.timeout(TIMEOUT_MILLIS) };
+  const response = await fetch(address, options).catch(() => null);
   if (!response) throw failure(0, "This node does not respond.");
   const body = await response.json().catch(() => null);
   if (response.ok && body) return body;

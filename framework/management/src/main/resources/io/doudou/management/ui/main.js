@@ -11,6 +11,7 @@ import { empty } from "./parts.js";
 import { leaveOldPath, route } from "./router.js";
 import * as serviceView from "./service-view.js";
 import * as settingsView from "./settings-view.js";
+import { takeToken } from "./token.js";
 import * as traceView from "./trace-view.js";
 import * as tracesView from "./traces-view.js";
 
@@ -67,7 +68,9 @@ function focusSearch(event) {
   field.focus();
 }
 
+takeToken();
 leaveOldPath();
+addEventListener("hashchange", takeToken);
 addEventListener("hashchange", redraw);
 // Charts are canvases, which do not follow the style sheets by themselves.
 matchMedia("(prefers-color-scheme: dark)").addEventListener("change", redraw);

@@ -15,6 +15,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.doudou.app.Application;
 import io.doudou.broker.Message;
 import io.doudou.broker.SubscriptionOptions;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.codec.tree.Json;
 import io.doudou.fault.Unreachable;
 import io.doudou.health.Check;
@@ -49,6 +50,8 @@ class ConsoleAccessTest {
                     "GET /go-doudou/dead-letters?queue=b",
                     "DELETE /go-doudou/dead-letters?queue=b&all=true",
                     "DELETE /go-doudou/queues?queue=b");
+
+    private static final String TOKEN = ConsoleToken.HEADER + ": " + ConsoleToken.ofUser();
 
     private static Application open;
     private static Application closed;
@@ -86,12 +89,12 @@ class ConsoleAccessTest {
                 "Sec-Fetch-Site: same-origin",
                 "Sec-Fetch-Site: none"
             })
-    void withoutALoginThisMachineGetsEverything(String header) throws Exception {
+    void withoutALoginThisMachineGetsEverythingWithTheToken(String header) throws Exception {
         for (var line : PRIVATE) {
-            assertThat(send(open, line, header).status()).as(line).isIn(200, 404);
+            assertThat(send(open, line, header, TOKEN).status()).as(line).isIn(200, 404);
         }
         for (var page : List.of("/health", "/go-doudou/api/service?name=shop")) {
-            assertThat(send(open, "GET " + page, header).json().compact()).contains("ada@");
+            assertThat(send(open, "GET " + page, header, TOKEN).json().compact()).contains("ada@");
         }
     }
 
@@ -112,24 +115,59 @@ class ConsoleAccessTest {
             })
     void aProxyOrAnotherNameIsNotThisMachine(String header) throws Exception {
         for (var line : PRIVATE) {
-            var refusal = send(open, line, header);
+            var refusal = send(open, line, header, TOKEN);
             assertThat(refusal.status()).as(line).isEqualTo(403);
             assertThat(refusal.json().at("detail").text()).contains("GDD_MANAGE_PASS");
         }
-        assertThat(send(open, "GET /go-doudou/api/service?name=shop", header).json().compact())
+        assertThat(
+                        send(open, "GET /go-doudou/api/service?name=shop", header, TOKEN)
+                                .json()
+                                .compact())
                 .contains("\"error\":")
                 .doesNotContain("ada@");
-        assertThat(send(open, "GET /go-doudou/api/map", header).json().has("restricted")).isTrue();
+        assertThat(send(open, "GET /go-doudou/api/map", header, TOKEN).json().has("restricted"))
+                .isTrue();
         assertThat(askAsPeer("TRACES", header).at("refused").text()).isEqualTo("NOT_LOCAL");
         assertThat(askAsPeer("SERVICE", header).compact())
                 .contains("\"error\":")
                 .doesNotContain("ada@");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"Accept: */*", "Doudou-Console-Token: ", "Doudou-Console-Token: 00"})
+    void loopbackIsNoLogin(String header) throws Exception {
+        for (var line : PRIVATE) {
+            var refusal = send(open, line, header);
+            assertThat(refusal.status()).as(line).isEqualTo(403);
+            assertThat(refusal.json().at("detail").text()).contains(ConsoleToken.HEADER);
+        }
+    }
+
+    @Test
+    void aPeerNeedsTheTokenToo() throws Exception {
+        assertThat(askAsPeer("TRACES", "Doudou-Console-Token: 00").at("refused").text())
+                .isEqualTo("NOT_LOCAL");
+        assertThat(askAsPeer("TRACES", "Accept: */*").has("plain")).isTrue();
+    }
+
+    @Test
+    void theTokenReplacesNoLogin() throws Exception {
+        assertThat(send(closed, PRIVATE.getFirst(), TOKEN).status()).isEqualTo(401);
+    }
+
+    @Test
+    void scriptsOfAnOlderProjectNeedNoToken() throws Exception {
+        var older = NODES.alone().serve(service("shop")).start();
+
+        for (var line : PRIVATE) {
+            assertThat(send(older, line).status()).as(line).isIn(200, 404);
+        }
+    }
+
     private static Json askAsPeer(String kind, String header) throws IOException {
         var body =
                 "{\"plain\":{\"kind\":\"%s\",\"trusted\":true,\"arguments\":{\"service\":\"shop\"}}}";
-        var headers = List.of(header, "Content-Type: application/json");
+        var headers = List.of(header, TOKEN, "Content-Type: application/json");
         return send(open, "POST /go-doudou/peer", body.formatted(kind).getBytes(UTF_8), headers)
                 .json();
     }
@@ -185,7 +223,7 @@ class ConsoleAccessTest {
                 "GET /go-doudou/dead-letters?queue=billing"
             })
     void theEarlierPagesRefuseANameThatWasRebound(String line) throws Exception {
-        assertThat(send(open, line, "Host: rebound.example").status()).isEqualTo(403);
+        assertThat(send(open, line, "Host: rebound.example", TOKEN).status()).isEqualTo(403);
     }
 
     @Test

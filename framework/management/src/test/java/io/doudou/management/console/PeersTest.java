@@ -195,7 +195,7 @@ class PeersTest {
         var request =
                 new Request(
                         "POST", "/", "", Map.of(), new FieldList(), question, "127.0.0.1", "http");
-        var settings = new ConsoleSettings("", "", "", "", "", 0, Duration.ofSeconds(1));
+        var settings = new ConsoleSettings("", "", "", "", "", "", true, 0, Duration.ofSeconds(1));
         var console = new Console(new Asker(), settings, hanging, Ticker.system());
         Thread.currentThread().interrupt();
         var response = console.peer(request);

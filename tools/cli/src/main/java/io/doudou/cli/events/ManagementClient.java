@@ -2,11 +2,16 @@ package io.doudou.cli.events;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.project.Failure;
 import io.doudou.codec.tree.Json;
 import io.doudou.codec.tree.MalformedJsonException;
 import io.doudou.codec.tree.TreeParser;
+import io.doudou.option.Option;
+import io.doudou.option.Settings;
+import io.doudou.outgoing.OutgoingOptions;
+import io.doudou.plugin.Trust;
 
 import java.io.IOException;
 import java.net.URI;
@@ -21,6 +26,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+
 /** Calls the management pages of one node. */
 public final class ManagementClient {
 
@@ -32,14 +40,33 @@ public final class ManagementClient {
 
     private final String address;
     private final Optional<String> authorization;
+    private final SSLContext tls;
+    private final String token;
 
     /**
      * @param address with or without a scheme, and with the root path if the node has one
      */
     public ManagementClient(String address, Optional<String> authorization) {
+        this(address, authorization, Settings.none());
+    }
+
+    /**
+     * @param settings choose the certificates, as for the clients of a service
+     */
+    public ManagementClient(String address, Optional<String> authorization, Settings settings) {
+        this.tls =
+                Trust.context(
+                        settings,
+                        OutgoingOptions.TRUST,
+                        Option.text("GDD_CLIENT_TLS_CERTIFICATE", ""),
+                        Option.text("GDD_CLIENT_TLS_KEY", ""));
         var whole = address.contains("://") ? address : "http://" + address;
         this.address = whole.replaceFirst("(/go-doudou)?/?$", "");
         this.authorization = authorization;
+        this.token =
+                settings.text("DOUDOU_CONSOLE_TOKEN")
+                        .map(String::strip)
+                        .orElseGet(ConsoleToken::ofUser);
     }
 
     /**
@@ -62,7 +89,7 @@ public final class ManagementClient {
      * @throws Failure when the node refuses it or does not respond
      */
     public Json send(String method, String path, List<Map.Entry<String, String>> query) {
-        var builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1);
+        var builder = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(tls);
         try (var client = builder.connectTimeout(CONNECT_TIMEOUT).build()) {
             var response =
                     client.send(request(method, path, query), HttpResponse.BodyHandlers.ofString());
@@ -73,6 +100,16 @@ public final class ManagementClient {
                         List.of("Upgrade it, or name a newer node with --node."));
             }
             return read(path, response);
+        } catch (SSLException refused) {
+            throw new Failure(
+                    "TLS with the node at "
+                            + address
+                            + " has failed ("
+                            + refused.getMessage()
+                            + ")",
+                    List.of(
+                            "If its certificate is a private one, name the file in"
+                                    + " GDD_CLIENT_TRUST."));
         } catch (IOException silent) {
             throw new Failure(
                     "no node responds at " + address + " (" + silent + ")",
@@ -112,9 +149,11 @@ public final class ManagementClient {
                                                 + URLEncoder.encode(each.getValue(), UTF_8))
                         .collect(Collectors.joining("&"));
         try {
-            var request =
-                    HttpRequest.newBuilder(
-                            URI.create(address + "/go-doudou" + path + "?" + encoded));
+            var target = URI.create(address + "/go-doudou" + path + "?" + encoded);
+            var request = HttpRequest.newBuilder(target);
+            if (ConsoleToken.appliesTo(target.getHost())) {
+                request.header(ConsoleToken.HEADER, token);
+            }
             authorization.ifPresent(login -> request.header("Authorization", login));
             return request.timeout(TIMEOUT)
                     .method(method, HttpRequest.BodyPublishers.noBody())

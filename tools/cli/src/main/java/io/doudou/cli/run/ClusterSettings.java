@@ -67,7 +67,7 @@ final class ClusterSettings {
         this.label = "run-" + Integer.toHexString(folder.toString().hashCode());
     }
 
-    /** Without a login, nodes on one machine trust each other for the console. */
+    /** Without a login, nodes on one machine know each other by the console's token. */
     private static Map<String, String> withoutSecrets(Map<String, String> others) {
         var all = new HashMap<>(others);
         for (var name :
@@ -104,6 +104,7 @@ final class ClusterSettings {
         variables.put("GDD_MEM_SEED", "");
         variables.put("GDD_MEM_PORT", String.valueOf(ports.seed()));
         variables.put("GDD_MEM_NAME", "doudou-console");
+        variables.put("GDD_MANAGE_TRUST_LOOPBACK", "false");
         // Nodes that have just started or reloaded respond slowly.
         variables.put("GDD_MANAGE_PEER_TIMEOUT", "3s");
         variables.put("GDD_MCP_PATH", TOOLS_PATH);
@@ -115,6 +116,7 @@ final class ClusterSettings {
     Map<String, String> ofGateway() {
         var variables = common(ports.gateway());
         variables.put("GDD_MEM_NAME", "doudou-gateway");
+        variables.put("GDD_MANAGE_TRUST_LOOPBACK", "false");
         variables.put("GDD_BROKER", "memory");
         variables.put("GDD_TRANSPORT", "http");
         variables.put("GDD_PROTOCOLS", "http");

@@ -1,6 +1,7 @@
 package io.doudou.cli.run;
 
 import io.doudou.app.Application;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.cli.project.Failure;
 import io.doudou.gateway.Gateway;
 import io.doudou.http.Routes;
@@ -57,13 +58,13 @@ final class OwnNodes implements AutoCloseable {
     }
 
     /**
-     * Waits until nodes can join the console.
+     * Waits until nodes can join the console, and returns its address.
      *
      * @throws Failure when it cannot start
      */
-    void awaitConsole() throws InterruptedException {
+    String awaitConsole() throws InterruptedException {
         try {
-            console.get();
+            return console.get().address();
         } catch (ExecutionException failed) {
             throw new Failure("cannot start the console: " + failed.getCause(), failed);
         }
@@ -105,8 +106,10 @@ final class OwnNodes implements AutoCloseable {
         if (hasGatewayFailed) {
             addresses.put(FRONT_DOOR, Node.DOWN);
         }
-        addresses.put(CONSOLE, console.join().address() + "/go-doudou/");
-        addresses.put("agents", console.join().address() + ClusterSettings.TOOLS_PATH);
+        var token = "token=" + ConsoleToken.ofUser();
+        addresses.put(CONSOLE, console.join().address() + "/go-doudou/#" + token);
+        addresses.put(
+                "agents", console.join().address() + ClusterSettings.TOOLS_PATH + "?" + token);
         return addresses;
     }
 

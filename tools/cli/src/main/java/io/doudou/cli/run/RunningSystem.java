@@ -152,7 +152,7 @@ public final class RunningSystem implements AutoCloseable {
                     var files = new WatchedFiles(folder, plan)) {
                 var parts = new Parts(cluster, launcher, own, nodes);
                 update(parts, plan.services());
-                own.awaitConsole();
+                ConsoleAddress.announce(folder, own.awaitConsole());
                 nodes.open();
                 if (visitor.isEmpty() || visitor.get().visit(firstAddresses.take())) {
                     follow(parts, files);

@@ -1,0 +1,57 @@
+package io.doudou.management.console;
+
+import io.doudou.api.Internal;
+import io.doudou.call.CallScope;
+import io.doudou.option.Option;
+import io.doudou.option.Setting;
+import io.doudou.option.Settings;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The settings as pages show them: a value is masked unless it is known not to be secret. */
+@Internal
+public final class ShownSettings {
+    /** Doudou's own options, each of which says whether it is a secret. */
+    private static final Pattern OWN =
+            Pattern.compile(
+                    "GDD_.*|MICRO_.*|PUBSUB_EMULATOR_HOST|DB_(DRIVER|HOST|PORT|USER|SCHEMA|CHARSET)");
+
+    /** A parameter of a URL, also in the forms of JDBC. */
+    private static final Pattern PARAMETER = Pattern.compile("([?&;][\\w.-]+=)[^&]+");
+
+    private ShownSettings() {}
+
+    /** In the order of their keys. */
+    public static List<Setting> of(Settings settings, List<Option<?>> options) {
+        return options.stream()
+                .sorted(Comparator.comparing(Option::key))
+                .map(option -> shown(settings.list(List.of(option)).getFirst(), option))
+                .toList();
+    }
+
+    private static Setting shown(Setting setting, Option<?> option) {
+        return new Setting(
+                setting.key(),
+                shown(setting.value(), option),
+                setting.origin(),
+                setting.rule(),
+                shown(setting.fallback(), option));
+    }
+
+    private static String shown(String value, Option<?> option) {
+        if (!value.isEmpty() && mayBeSecret(option)) {
+            return Setting.MASK;
+        }
+        return value.contains("://") || value.startsWith("jdbc:")
+                ? PARAMETER.matcher(value).replaceAll("$1" + Setting.MASK)
+                : value;
+    }
+
+    private static boolean mayBeSecret(Option<?> option) {
+        return option.fallback() instanceof String
+                && !option.isDeclaredNotSecret()
+                && (!OWN.matcher(option.key()).matches() || CallScope.isCredential(option.key()));
+    }
+}
