@@ -135,6 +135,28 @@ class ChecksTest {
     }
 
     @Test
+    void aKeyThatAValidatorBuildsIsTranslatedAndTheCallersTextIsKept(@TempDir Path folder)
+            throws Exception {
+        Files.writeString(folder.resolve("ValidationMessages.properties"), "odd=is not {kind}");
+        var members =
+                """
+                @Constraint(validatedBy = Check.class)
+                @interface Odd { String kind(); String message() default "is odd"; }
+                final class Check implements ConstraintValidator<Odd, String> {
+                    @Override public boolean isValid(String value, ConstraintValidatorContext c) {
+                        c.buildConstraintViolationWithTemplate("{odd}").addConstraintViolation();
+                        c.buildConstraintViolationWithTemplate("is " + value).addConstraintViolation();
+                        return false;
+                    }
+                }
+                @Get("/") String find(@Odd(kind = "even") String name);
+                """;
+        var small = small(folder, members);
+        assertThatThrownBy(() -> get(small, "name=%24%7B1*2%7D%7Bodd%7D"))
+                .hasMessageContainingAll("name is odd", "name is not even", "name is ${1*2}{odd}");
+    }
+
+    @Test
     void aTolerantServiceAcceptsAMissingObjectComponent(@TempDir Path folder) throws Exception {
         var members = "record Note(Object content) {} String postNote(Note note);";
         var small = small(folder, members, "-Adoudou.json=tolerant");

@@ -227,6 +227,32 @@ class HibernateVerdictTest {
         }
     }
 
+    /** There, the OpenAPI document and earlier releases decide. */
+    @Test
+    void theDifferencesThatTheManualLists() throws Exception {
+        add(
+                List.of(Position.inRecord("record R#(@C TYPE v) { public R# { v = v.strip(); } }")),
+                "String",
+                "@Size(max = 1)");
+        add(
+                List.of(COMPONENT),
+                "String",
+                "@NotBlank @org.jspecify.annotations.Nullable",
+                "@Size(max = 1)",
+                "@Email");
+        add(List.of(COMPONENT), "java.math.BigDecimal", "@Digits(integer = 1, fraction = 1)");
+        var values = List.of("\"a \"", "null", "\"😀\"", "\"\"", "1.50");
+        var accepted = List.of(false, true, true, false, true);
+        var judges = compile();
+        for (int i = 0; i < cases.size(); i++) {
+            var json = COMPONENT.json.formatted(values.get(i));
+            assertThat(judges.doudou(i, json, "").isEmpty())
+                    .as(json)
+                    .isEqualTo(accepted.get(i))
+                    .isNotEqualTo(judges.hibernate(i, json).isEmpty());
+        }
+    }
+
     private void add(List<Position> positions, String type, String... constraints) {
         for (var constraint : constraints) {
             positions.forEach(each -> cases.add(new Case(each, constraint, type)));
