@@ -1,5 +1,7 @@
 package io.doudou.app;
 
+import io.doudou.broker.Handover;
+
 import io.doudou.broker.Broker;
 import io.doudou.broker.DirectDelivery;
 import io.doudou.broker.Message;
@@ -42,6 +44,14 @@ record TracedBroker(Tracing tracing, Optional<NodeRecorder> recorder, String nam
     }
 
     @Override
+public Handover publishToQueues(String topic, Message message) {
+return traced(new Tracing.Published(name, topic), () -> broker.publishToQueues(topic, message));
+}
+
+@Override
+public Optional<String> systemName() { return broker.systemName(); }
+
+@Override
     public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         var own =
                 recorder.isPresent()

@@ -1,5 +1,8 @@
 package io.doudou.kafka;
 
+import java.util.Optional;
+import io.doudou.api.Experimental;
+
 import io.doudou.api.Api;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
@@ -59,7 +62,11 @@ public final class KafkaBroker implements Broker {
         return cluster.workers().statuses();
     }
 
-    @Override
+    @Experimental
+@Override
+public Optional<String> systemName() { return Optional.of("kafka"); }
+
+@Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
         var sent = message.sentIn(CallScope.current());

@@ -1,5 +1,9 @@
 package io.doudou.mqtt;
 
+import java.util.Optional;
+import io.doudou.api.Experimental;
+import io.doudou.broker.Handover;
+
 import io.doudou.api.Api;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Courier;
@@ -78,7 +82,20 @@ public final class MqttBroker implements Broker {
         return "doudou-%016x".formatted(random.nextLong());
     }
 
-    @Override
+    @Experimental
+@Override
+public Optional<String> systemName() { return Optional.of("mqtt"); }
+
+@Experimental
+@Override
+public Handover publishToQueues(String topic, Message message) {
+requireValidTopic(topic);
+var call = CallScope.current();
+// MQTT allows a server to report a topic without subscribers, but does not require it.
+return send(topic, MessageEncoding.write(message.sentIn(call)), call) ? Handover.UNCONFIRMED : Handover.NO_QUEUE;
+}
+
+@Override
     public void publish(String topic, Message message) {
         requireValidTopic(topic);
         var call = CallScope.current();

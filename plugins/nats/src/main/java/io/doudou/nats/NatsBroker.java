@@ -1,5 +1,9 @@
 package io.doudou.nats;
 
+import java.util.Optional;
+import io.doudou.api.Experimental;
+import io.doudou.broker.Handover;
+
 import io.doudou.api.Api;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
@@ -65,7 +69,20 @@ public final class NatsBroker implements Broker {
         return new NatsBroker(link, client, ticker);
     }
 
-    @Override
+    @Experimental
+@Override
+public Optional<String> systemName() { return Optional.of("nats"); }
+
+@Experimental
+@Override
+public Handover publishToQueues(String topic, Message message) {
+subscriptions.requireOpen(topic);
+var result = client instanceof JetStreamClient stored ? stored.expectedHandover(topic) : Handover.UNCONFIRMED;
+if (result != Handover.NO_QUEUE) { publish(topic, message); }
+return result;
+}
+
+@Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
         var scope = CallScope.current();

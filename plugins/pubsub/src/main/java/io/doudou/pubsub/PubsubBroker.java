@@ -1,5 +1,8 @@
 package io.doudou.pubsub;
 
+import java.util.Optional;
+import io.doudou.api.Experimental;
+
 import io.doudou.api.Api;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Courier;
@@ -70,7 +73,11 @@ public final class PubsubBroker implements Broker {
         return workers.statuses();
     }
 
-    @Override
+    @Experimental
+@Override
+public Optional<String> systemName() { return Optional.of("pubsub"); }
+
+@Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
         var sent = message.sentIn(CallScope.current());

@@ -53,7 +53,7 @@ final class ConfirmedChannel {
         var text = "RabbitMQ has no queue for the route " + route;
         for (var each : unconfirmed.values()) {
             if (each.isMandatory() && each.route().equals(route)) {
-                each.failed(new Unknown(text));
+                each.returned(new Unknown(text));
             }
         }
     }

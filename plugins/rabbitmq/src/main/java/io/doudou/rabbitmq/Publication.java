@@ -17,6 +17,7 @@ final class Publication {
     private final byte[] body;
     private final CountDownLatch done = new CountDownLatch(1);
     private volatile @Nullable RuntimeException failure;
+private volatile boolean isReturned;
 
     /** Whether the server may have it. Guarded by the lock of {@link Publishing}. */
     boolean isSent;
@@ -51,7 +52,15 @@ final class Publication {
         done.countDown();
     }
 
-    void failed(RuntimeException cause) {
+    /** The server has no queue for its route. */
+void returned(RuntimeException cause) {
+isReturned = true;
+failed(cause);
+}
+
+boolean isReturned() { return isReturned; }
+
+void failed(RuntimeException cause) {
         failure = cause;
         done.countDown();
     }

@@ -1,5 +1,9 @@
 package io.doudou.rabbitmq;
 
+import java.util.Optional;
+import io.doudou.api.Experimental;
+import io.doudou.broker.Handover;
+
 import com.rabbitmq.client.AMQP.BasicProperties;
 
 import io.doudou.api.Api;
@@ -126,7 +130,26 @@ public final class RabbitmqBroker implements Broker {
         return workers.statuses();
     }
 
-    @Override
+    @Experimental
+@Override
+public Optional<String> systemName() { return Optional.of("rabbitmq"); }
+
+@Experimental
+@Override
+public Handover publishToQueues(String topic, Message message) {
+subscriptions.requireOpen(topic);
+var properties = MessageEncoding.write(message.sentIn(CallScope.current()), ticker.now());
+var publication = new Publication(routes.toPublish(topic), true, properties, message.body());
+try {
+send(topic, publication);
+return Handover.QUEUED;
+} catch (ServiceException failure) {
+if (publication.isReturned()) { return Handover.NO_QUEUE; }
+throw failure;
+}
+}
+
+@Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
         var route = routes.toPublish(topic);

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -40,7 +41,8 @@ final class Publishing {
     /** The next batch of each topic that has a request in flight. Guarded by "this". */
     private final Map<String, Deque<Publication>> waiting = new HashMap<>();
 
-    private final Ticker ticker;
+    private final BiFunction<TopicStream, List<NewMessage>, Stored> request;
+private final Ticker ticker;
     private volatile long warningDueNanos;
 
     /**
@@ -51,7 +53,8 @@ final class Publishing {
      */
     private record Publication(NewMessage message, CompletableFuture<String> fullGroup) {}
 
-    Publishing(Ticker ticker) {
+    Publishing(BiFunction<TopicStream, List<NewMessage>, Stored> request, Ticker ticker) {
+this.request = request;
         this.ticker = ticker;
         this.warningDueNanos = ticker.nanos();
     }
@@ -160,7 +163,7 @@ final class Publishing {
     }
 
     private Stored store(TopicStream stream, List<NewMessage> messages) {
-        var stored = stream.publish(messages);
+        var stored = request.apply(stream, messages);
         if (!stored.overflowedGroup().isEmpty() && ticker.nanos() - warningDueNanos >= 0) {
             warningDueNanos = ticker.nanos() + WARNING_INTERVAL.toNanos();
             LOG.log(

@@ -1,5 +1,7 @@
 package io.doudou.redis;
 
+import io.doudou.broker.Handover;
+
 import io.doudou.api.Api;
 import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
@@ -56,6 +58,7 @@ public final class RedisBroker implements Broker {
     private final SubscriptionUpkeep upkeep;
     private final AbandonedQueues abandoned;
     private final Publishing publishing;
+private final Publishing toGroups;
     private final Courier.Office office;
     private final Subscriptions<RedisSubscription> subscriptions = new Subscriptions<>();
 
@@ -69,7 +72,8 @@ public final class RedisBroker implements Broker {
         this.redis = new Redis(Server.of(settings, PluginOptions.BROKER_ADDRESS), ticker);
         this.ticker = ticker;
         this.foreignKeys = foreignKeys(settings.get(RedisOptions.STREAMS));
-        this.publishing = new Publishing(ticker);
+        this.publishing = new Publishing(TopicStream::publish, ticker);
+this.toGroups = new Publishing(TopicStream::publishToGroups, ticker);
         this.keptMax = settings.get(RedisOptions.KEPT);
         this.isRequired = settings.get(RedisOptions.REQUIRED);
         this.takeover = settings.get(RedisOptions.TAKEOVER);
@@ -124,7 +128,20 @@ public final class RedisBroker implements Broker {
         return workers.statuses();
     }
 
-    @Override
+    @Experimental
+@Override
+public Optional<String> systemName() { return Optional.of("redis"); }
+
+@Experimental
+@Override
+public Handover publishToQueues(String topic, Message message) {
+subscriptions.requireOpen(topic);
+if (!publish(toGroups, topic, message.sentIn(CallScope.current()))) { return Handover.NO_QUEUE; }
+// Other programs may read their streams without a group.
+return foreignKeys.containsKey(topic) ? Handover.UNCONFIRMED : Handover.QUEUED;
+}
+
+@Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
         publishNow(topic, message.sentIn(CallScope.current()));
@@ -132,25 +149,32 @@ public final class RedisBroker implements Broker {
 
     /** Publishes a message; retries while a group is full, at most until the call's deadline. */
     void publishNow(String topic, Message message) {
+publish(publishing, topic, message);
+}
+
+/** Returns false when the message needs a consumer group, and the topic has none. */
+private boolean publish(Publishing batches, String topic, Message message) {
         var stream = stream(topic);
         var entry = MessageEncoding.write(message, stream.isForeign());
         var timeout = CallScope.current().remaining(ticker, PUBLISH_WAIT);
         long end = ticker.nanos() + timeout.toNanos();
         var pause = BACKOFF.first();
-        for (var fullGroup = put(stream, entry, timeout); !fullGroup.isEmpty(); ) {
+        for (var fullGroup = put(batches, stream, entry, timeout); !fullGroup.isEmpty(); ) {
+if (fullGroup.equals(TopicStream.NO_GROUP)) { return false; }
             if (ticker.nanos() - end >= 0) {
                 throw groupFull(topic, fullGroup);
             }
             pause(topic, pause);
             pause = BACKOFF.next(pause);
-            fullGroup = put(stream, entry, Duration.ofNanos(Math.max(1, end - ticker.nanos())));
-        }
+            fullGroup = put(batches, stream, entry, Duration.ofNanos(Math.max(1, end - ticker.nanos())));
+}
+return true;
     }
 
     /** Returns the name of a full consumer group; empty when the message was stored. */
-    private String put(TopicStream stream, NewMessage message, Duration timeout) {
+    private static String put(Publishing batches, TopicStream stream, NewMessage message, Duration timeout) {
         try {
-            return publishing.publish(stream, message, timeout);
+            return batches.publish(stream, message, timeout);
         } catch (Refusal refusal) {
             throw new Unreachable(String.valueOf(refusal.getMessage()), refusal);
         }

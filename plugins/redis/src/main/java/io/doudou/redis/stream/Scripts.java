@@ -26,6 +26,7 @@ final class Scripts {
                     end
                     local groups = redis.pcall('XINFO', 'GROUPS', KEYS[1])
                     if groups.err then groups = {} end
+                    if #groups == 0 and ARGV[2] == '0' then return {0, ':none', ''} end
                     local count, full = (#ARGV - 4) / 2, ''
                     local absent, length = '', 0
                     for _, group in ipairs(groups) do

@@ -42,6 +42,9 @@ import java.util.OptionalLong;
  */
 public final class TopicStream {
 
+/** Stands for the full group of a topic that has no group at all. */
+public static final String NO_GROUP = ":none";
+
     /** How long messages are kept in a topic without groups, and how many. */
     private static final Duration UNSUBSCRIBED_TTL = Duration.ofMinutes(1);
 
@@ -124,12 +127,19 @@ public final class TopicStream {
 
     /** Publishes messages in this order, until a consumer group is full. */
     public Stored publish(List<NewMessage> messages) {
+return publish(messages, UNSUBSCRIBED_MESSAGES_MAX);
+}
+
+/** As {@link #publish(List)}, but a topic without groups takes none, and names {@link #NO_GROUP} as full. */
+public Stored publishToGroups(List<NewMessage> messages) { return publish(messages, 0); }
+
+private Stored publish(List<NewMessage> messages, int unsubscribedMax) {
         var arguments = new ArrayList<byte[]>();
         if (!isForeign()) {
             arguments.addAll(
                     List.of(
                             text(keptMax),
-                            text(UNSUBSCRIBED_MESSAGES_MAX),
+                            text(unsubscribedMax),
                             text(UNSUBSCRIBED_TTL.toMillis()),
                             text(silence.toMillis())));
         }
