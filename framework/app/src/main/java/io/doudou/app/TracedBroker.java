@@ -1,9 +1,8 @@
 package io.doudou.app;
 
-import io.doudou.broker.Handover;
-
 import io.doudou.broker.Broker;
 import io.doudou.broker.DirectDelivery;
+import io.doudou.broker.Handover;
 import io.doudou.broker.Message;
 import io.doudou.broker.PublisherAware;
 import io.doudou.broker.Receiver;
@@ -44,14 +43,17 @@ record TracedBroker(Tracing tracing, Optional<NodeRecorder> recorder, String nam
     }
 
     @Override
-public Handover publishToQueues(String topic, Message message) {
-return traced(new Tracing.Published(name, topic), () -> broker.publishToQueues(topic, message));
-}
+    public Handover publishToQueues(String topic, Message message) {
+        return traced(
+                new Tracing.Published(name, topic), () -> broker.publishToQueues(topic, message));
+    }
 
-@Override
-public Optional<String> systemName() { return broker.systemName(); }
+    @Override
+    public Optional<String> systemName() {
+        return broker.systemName();
+    }
 
-@Override
+    @Override
     public Subscription subscribe(String topic, Receiver receiver, Terms options) {
         var own =
                 recorder.isPresent()

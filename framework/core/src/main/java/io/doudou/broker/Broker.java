@@ -50,20 +50,26 @@ public interface Broker extends AutoCloseable {
      */
     void publish(String topic, Message message);
 
-/**
- * Publishes like {@link #publish}, for a sender that keeps the message until a queue has it, such as an outbox. By default the result is {@link Handover#UNCONFIRMED}. A decorator passes it on.
- */
-@Experimental
-default Handover publishToQueues(String topic, Message message) {
-publish(topic, message);
-return Handover.UNCONFIRMED;
-}
+    /**
+     * Publishes like {@link #publish}, for a sender that keeps the message until a queue has it,
+     * such as an outbox. By default the result is {@link Handover#UNCONFIRMED}. A decorator passes
+     * it on.
+     */
+    @Experimental
+    default Handover publishToQueues(String topic, Message message) {
+        publish(topic, message);
+        return Handover.UNCONFIRMED;
+    }
 
-/**
- * The name of the messaging system, such as {@code redis}. An outbox marks its rows with it, so that programs with other brokers leave them alone; it must never change. Empty by default. A decorator passes it on.
- */
-@Experimental
-default Optional<String> systemName() { return Optional.empty(); }
+    /**
+     * The name of the messaging system, such as {@code redis}. An outbox marks its rows with it, so
+     * that programs with other brokers leave them alone; it must never change. Empty by default. A
+     * decorator passes it on.
+     */
+    @Experimental
+    default Optional<String> systemName() {
+        return Optional.empty();
+    }
 
     /**
      * Subscribes to a topic: {@code receiver} gets the messages that are published from now on, on

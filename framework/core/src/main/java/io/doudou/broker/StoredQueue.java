@@ -1,5 +1,6 @@
 package io.doudou.broker;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 
 import java.util.List;
@@ -18,6 +19,12 @@ public interface StoredQueue {
 
         /** The queues for which it has kept messages, until they are forgotten. */
         List<StoredQueue> queues();
+
+        /** The messages that it keeps for no queue yet, by topic and reason; none by default. */
+        @Experimental
+        default List<StoredQueue> unqueued() {
+            return List.of();
+        }
     }
 
     String topic();
@@ -40,4 +47,15 @@ public interface StoredQueue {
      * @throws IllegalStateException when it has members, or had some in another process just now
      */
     void forget();
+
+    /**
+     * Lets the broker of this process deliver messages that were stored for another broker, and
+     * returns their number.
+     *
+     * @throws IllegalStateException when they were not
+     */
+    @Experimental
+    default long adopt() {
+        throw new IllegalStateException("these events were not stored for another broker");
+    }
 }

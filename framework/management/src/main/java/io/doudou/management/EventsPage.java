@@ -105,6 +105,27 @@ final class EventsPage {
         return new Fault(409, "events.not-forgotten", why);
     }
 
+    /** Gives the events that an outbox stored for another broker to the broker of this node. */
+    Response adopt(Request request) {
+        var stored =
+                chosen(Input.of(request)).stream().flatMap(each -> each.stored().stream()).toList();
+        if (stored.isEmpty()) {
+            throw notAdopted("no outbox of this node keeps that queue");
+        }
+        try {
+            return JsonResponse.of(
+                    200,
+                    Json.object()
+                            .put("adopted", stored.stream().mapToLong(StoredQueue::adopt).sum()));
+        } catch (IllegalStateException refused) {
+            throw notAdopted(String.valueOf(refused.getMessage()));
+        }
+    }
+
+    private static Fault notAdopted(String why) {
+        return new Fault(409, "events.not-adopted", "Nothing is adopted: " + why + ".");
+    }
+
     /** The oldest dead letters of a queue; with an {@code id}, that one with headers and body. */
     Response deadLetters(Request request) {
         var input = Input.of(request);

@@ -22,6 +22,7 @@ enum Page {
     UNDRAIN("Undrain", "DELETE", "/drain"),
     QUEUES("GetQueues", "GET", "/queues"),
     FORGET_QUEUE("ForgetQueue", "DELETE", "/queues"),
+    ADOPT_EVENTS("AdoptEvents", "PUT", "/queues/adopt"),
     DEAD_LETTERS("GetDeadLetters", "GET", "/dead-letters"),
     DELETE_DEAD_LETTERS("DeleteDeadLetters", "DELETE", "/dead-letters"),
     REPLAY_DEAD_LETTERS("ReplayDeadLetters", "PUT", "/dead-letters/replay"),

@@ -79,6 +79,7 @@ final class PageHandlers {
             case DRAIN, UNDRAIN -> request -> drain(request, page == Page.DRAIN);
             case QUEUES -> _ -> JsonResponse.of(200, events.queues());
             case FORGET_QUEUE -> ofDeadLetters(events::forget);
+            case ADOPT_EVENTS -> ofDeadLetters(events::adopt);
             case DEAD_LETTERS -> ofDeadLetters(events::deadLetters);
             case DELETE_DEAD_LETTERS -> ofDeadLetters(events::delete);
             case REPLAY_DEAD_LETTERS -> ofDeadLetters(events::replay);

@@ -48,6 +48,7 @@ public final class Resources {
         for (var resource : list) {
             if (resource instanceof StoredQueue.Keeper keeper) {
                 all.addAll(keeper.queues());
+                all.addAll(keeper.unqueued());
             }
         }
         return all;

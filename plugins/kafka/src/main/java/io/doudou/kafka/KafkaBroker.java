@@ -1,9 +1,7 @@
 package io.doudou.kafka;
 
-import java.util.Optional;
-import io.doudou.api.Experimental;
-
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
@@ -17,6 +15,7 @@ import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.random.RandomGenerator;
 
@@ -63,10 +62,12 @@ public final class KafkaBroker implements Broker {
     }
 
     @Experimental
-@Override
-public Optional<String> systemName() { return Optional.of("kafka"); }
+    @Override
+    public Optional<String> systemName() {
+        return Optional.of("kafka");
+    }
 
-@Override
+    @Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
         var sent = message.sentIn(CallScope.current());

@@ -1,12 +1,10 @@
 package io.doudou.mqtt;
 
-import java.util.Optional;
-import io.doudou.api.Experimental;
-import io.doudou.broker.Handover;
-
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Courier;
+import io.doudou.broker.Handover;
 import io.doudou.broker.Message;
 import io.doudou.broker.MessageBudget;
 import io.doudou.broker.Receiver;
@@ -24,6 +22,7 @@ import org.eclipse.paho.mqttv5.common.MqttMessage;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -83,19 +82,23 @@ public final class MqttBroker implements Broker {
     }
 
     @Experimental
-@Override
-public Optional<String> systemName() { return Optional.of("mqtt"); }
+    @Override
+    public Optional<String> systemName() {
+        return Optional.of("mqtt");
+    }
 
-@Experimental
-@Override
-public Handover publishToQueues(String topic, Message message) {
-requireValidTopic(topic);
-var call = CallScope.current();
-// MQTT allows a server to report a topic without subscribers, but does not require it.
-return send(topic, MessageEncoding.write(message.sentIn(call)), call) ? Handover.UNCONFIRMED : Handover.NO_QUEUE;
-}
+    @Experimental
+    @Override
+    public Handover publishToQueues(String topic, Message message) {
+        requireValidTopic(topic);
+        var call = CallScope.current();
+        // MQTT allows a server to report a topic without subscribers, but does not require it.
+        return send(topic, MessageEncoding.write(message.sentIn(call)), call)
+                ? Handover.UNCONFIRMED
+                : Handover.NO_QUEUE;
+    }
 
-@Override
+    @Override
     public void publish(String topic, Message message) {
         requireValidTopic(topic);
         var call = CallScope.current();

@@ -1,10 +1,19 @@
 package io.doudou.mqtt;
 
+import static io.doudou.testkit.Eventually.eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.doudou.broker.Broker;
+import io.doudou.broker.Handover;
+import io.doudou.broker.Message;
+import io.doudou.broker.SubscriptionOptions;
+import io.doudou.testkit.Messaging;
 import io.doudou.testkit.QueueContract;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
@@ -57,5 +66,18 @@ class MqttQueueContractTest extends QueueContract {
     @Override
     protected void crash(Broker member) throws IOException {
         cables.get(member).unplug();
+    }
+
+    @Test
+    void anOutboxLearnsThatATopicHasNoQueue() throws Exception {
+        try (var broker = connect()) {
+            assertThat(broker.publishToQueues("orders", Message.of("early")))
+                    .isEqualTo(Handover.NO_QUEUE);
+            var got = Messaging.received(broker, "orders", SubscriptionOptions.queue("billing"));
+            assertThat(broker.publishToQueues("orders", Message.of("taken")))
+                    .isEqualTo(Handover.UNCONFIRMED);
+            eventually(() -> !got.isEmpty());
+            assertThat(got).containsExactly("taken");
+        }
     }
 }

@@ -1,50 +1,68 @@
 package io.doudou.nats;
 
-import java.util.List;
-import java.util.Map;
-import java.time.Duration;
-import java.util.concurrent.ConcurrentHashMap;
 import io.doudou.broker.Handover;
 import io.doudou.time.Ticker;
-
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.api.RetentionPolicy;
-import java.io.IOException;
 
-/** Asks whether the stream of a topic has a consumer, because JetStream also confirms a message that it drops for lack of one. Thread-safe. */
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Asks whether the stream of a topic has a consumer, because JetStream also confirms a message that
+ * it drops for lack of one. Thread-safe.
+ */
 final class ConsumerCheck {
 
-/** How long a consumer is assumed to stay. One that is deleted takes its messages along anyway. */
-private static final Duration TTL = Duration.ofSeconds(1);
+    /**
+     * How long a consumer is assumed to stay. One that is deleted takes its messages along anyway.
+     */
+    private static final Duration TTL = Duration.ofSeconds(1);
 
-private final ServerConnection link;
-private final Streams streams;
-private final Ticker ticker;
-private final Map<String, Result> results = new ConcurrentHashMap<>();
+    private final ServerConnection link;
+    private final Streams streams;
+    private final Ticker ticker;
+    private final Map<String, Result> results = new ConcurrentHashMap<>();
 
-private record Result(Handover handover, int generation, long nanos) {}
+    private record Result(Handover handover, int generation, long nanos) {}
 
-ConsumerCheck(ServerConnection link, Streams streams, Ticker ticker) {
-this.link = link; this.streams = streams; this.ticker = ticker;
-}
+    ConsumerCheck(ServerConnection link, Streams streams, Ticker ticker) {
+        this.link = link;
+        this.streams = streams;
+        this.ticker = ticker;
+    }
 
-Handover check(String topic) {
-var last = results.get(topic);
-int generation = link.generation();
-long now = ticker.nanos();
-if (last != null && last.generation() == generation && now - last.nanos() < TTL.toNanos()) { return last.handover(); }
-var handover = streams.call(topic, management -> ask(management, topic));
-if (handover != Handover.NO_QUEUE) { results.put(topic, new Result(handover, generation, now)); }
-return handover;
-}
+    Handover check(String topic) {
+        var last = results.get(topic);
+        int generation = link.generation();
+        long now = ticker.nanos();
+        if (last != null && last.generation() == generation && now - last.nanos() < TTL.toNanos()) {
+            return last.handover();
+        }
+        var handover = streams.call(topic, management -> ask(management, topic));
+        if (handover != Handover.NO_QUEUE) {
+            results.put(topic, new Result(handover, generation, now));
+        }
+        return handover;
+    }
 
-private Handover ask(JetStreamManagement management, String topic) throws IOException, JetStreamApiException {
-var stream = management.getStreamInfo(streams.of(topic));
-var configuration = stream.getConfiguration();
-// An operator's stream may keep messages for later readers, or have other subjects too.
-if (configuration.getRetentionPolicy() != RetentionPolicy.Interest) { return Handover.UNCONFIRMED; }
-if (stream.getStreamState().getConsumerCount() == 0) { return Handover.NO_QUEUE; }
-return configuration.getSubjects().equals(List.of(Subjects.of(topic))) ? Handover.QUEUED : Handover.UNCONFIRMED;
-}
+    private Handover ask(JetStreamManagement management, String topic)
+            throws IOException, JetStreamApiException {
+        var stream = management.getStreamInfo(streams.of(topic));
+        var configuration = stream.getConfiguration();
+        // An operator's stream may keep messages for later readers, or have other subjects too.
+        if (configuration.getRetentionPolicy() != RetentionPolicy.Interest) {
+            return Handover.UNCONFIRMED;
+        }
+        if (stream.getStreamState().getConsumerCount() == 0) {
+            return Handover.NO_QUEUE;
+        }
+        return configuration.getSubjects().equals(List.of(Subjects.of(topic)))
+                ? Handover.QUEUED
+                : Handover.UNCONFIRMED;
+    }
 }

@@ -1,8 +1,7 @@
 package io.doudou.nats;
 
-import io.doudou.broker.Handover;
-
 import io.doudou.broker.Courier;
+import io.doudou.broker.Handover;
 import io.doudou.broker.Message;
 import io.doudou.broker.MessageBudget;
 import io.doudou.broker.Subscription;
@@ -44,7 +43,7 @@ final class JetStreamClient implements Carrier {
     private final ServerConnection link;
     private final Requests requests;
     private final Streams streams;
-private final ConsumerCheck consumers;
+    private final ConsumerCheck consumers;
     private final NatsOptions.Form form;
     private final Ticker ticker;
     private final RandomGenerator random;
@@ -61,7 +60,7 @@ private final ConsumerCheck consumers;
         this.requests = new Requests(link, ticker);
         this.streams = new Streams(link, settings, ticker);
         this.consumers = new ConsumerCheck(link, streams, ticker);
-this.form = settings.get(NatsOptions.FORM);
+        this.form = settings.get(NatsOptions.FORM);
         this.ticker = ticker;
         this.random = random;
     }
@@ -85,12 +84,14 @@ this.form = settings.get(NatsOptions.FORM);
         }
     }
 
-    /** Whether a queue would get a message now. Programs of go-micro subscribe without a consumer. */
-Handover expectedHandover(String topic) {
-return form == NatsOptions.Form.MICRO ? Handover.UNCONFIRMED : consumers.check(topic);
-}
+    /**
+     * Whether a queue would get a message now. Programs of go-micro subscribe without a consumer.
+     */
+    Handover expectedHandover(String topic) {
+        return form == NatsOptions.Form.MICRO ? Handover.UNCONFIRMED : consumers.check(topic);
+    }
 
-private NatsMessage outgoing(String topic, Message message) {
+    private NatsMessage outgoing(String topic, Message message) {
         var id = new UUID(random.nextLong(), random.nextLong()).toString();
         return MessageEncoding.encode(form, Subjects.of(topic), message, Map.of("Nats-Msg-Id", id));
     }

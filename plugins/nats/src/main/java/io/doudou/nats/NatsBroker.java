@@ -1,11 +1,9 @@
 package io.doudou.nats;
 
-import java.util.Optional;
-import io.doudou.api.Experimental;
-import io.doudou.broker.Handover;
-
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
+import io.doudou.broker.Handover;
 import io.doudou.broker.Message;
 import io.doudou.broker.MessageBudget;
 import io.doudou.broker.Receiver;
@@ -20,6 +18,7 @@ import io.doudou.time.Ticker;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -70,19 +69,26 @@ public final class NatsBroker implements Broker {
     }
 
     @Experimental
-@Override
-public Optional<String> systemName() { return Optional.of("nats"); }
+    @Override
+    public Optional<String> systemName() {
+        return Optional.of("nats");
+    }
 
-@Experimental
-@Override
-public Handover publishToQueues(String topic, Message message) {
-subscriptions.requireOpen(topic);
-var result = client instanceof JetStreamClient stored ? stored.expectedHandover(topic) : Handover.UNCONFIRMED;
-if (result != Handover.NO_QUEUE) { publish(topic, message); }
-return result;
-}
+    @Experimental
+    @Override
+    public Handover publishToQueues(String topic, Message message) {
+        subscriptions.requireOpen(topic);
+        var result =
+                client instanceof JetStreamClient stored
+                        ? stored.expectedHandover(topic)
+                        : Handover.UNCONFIRMED;
+        if (result != Handover.NO_QUEUE) {
+            publish(topic, message);
+        }
+        return result;
+    }
 
-@Override
+    @Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
         var scope = CallScope.current();

@@ -1,9 +1,7 @@
 package io.doudou.pubsub;
 
-import java.util.Optional;
-import io.doudou.api.Experimental;
-
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Courier;
 import io.doudou.broker.Message;
@@ -19,6 +17,7 @@ import io.doudou.time.Ticker;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -74,10 +73,12 @@ public final class PubsubBroker implements Broker {
     }
 
     @Experimental
-@Override
-public Optional<String> systemName() { return Optional.of("pubsub"); }
+    @Override
+    public Optional<String> systemName() {
+        return Optional.of("pubsub");
+    }
 
-@Override
+    @Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
         var sent = message.sentIn(CallScope.current());

@@ -17,7 +17,7 @@ final class Publication {
     private final byte[] body;
     private final CountDownLatch done = new CountDownLatch(1);
     private volatile @Nullable RuntimeException failure;
-private volatile boolean isReturned;
+    private volatile boolean isReturned;
 
     /** Whether the server may have it. Guarded by the lock of {@link Publishing}. */
     boolean isSent;
@@ -53,14 +53,16 @@ private volatile boolean isReturned;
     }
 
     /** The server has no queue for its route. */
-void returned(RuntimeException cause) {
-isReturned = true;
-failed(cause);
-}
+    void returned(RuntimeException cause) {
+        isReturned = true;
+        failed(cause);
+    }
 
-boolean isReturned() { return isReturned; }
+    boolean isReturned() {
+        return isReturned;
+    }
 
-void failed(RuntimeException cause) {
+    void failed(RuntimeException cause) {
         failure = cause;
         done.countDown();
     }

@@ -1,14 +1,12 @@
 package io.doudou.rabbitmq;
 
-import java.util.Optional;
-import io.doudou.api.Experimental;
-import io.doudou.broker.Handover;
-
 import com.rabbitmq.client.AMQP.BasicProperties;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Courier;
+import io.doudou.broker.Handover;
 import io.doudou.broker.Message;
 import io.doudou.broker.MessageBudget;
 import io.doudou.broker.Receiver;
@@ -28,6 +26,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 
 /**
@@ -131,25 +130,30 @@ public final class RabbitmqBroker implements Broker {
     }
 
     @Experimental
-@Override
-public Optional<String> systemName() { return Optional.of("rabbitmq"); }
+    @Override
+    public Optional<String> systemName() {
+        return Optional.of("rabbitmq");
+    }
 
-@Experimental
-@Override
-public Handover publishToQueues(String topic, Message message) {
-subscriptions.requireOpen(topic);
-var properties = MessageEncoding.write(message.sentIn(CallScope.current()), ticker.now());
-var publication = new Publication(routes.toPublish(topic), true, properties, message.body());
-try {
-send(topic, publication);
-return Handover.QUEUED;
-} catch (ServiceException failure) {
-if (publication.isReturned()) { return Handover.NO_QUEUE; }
-throw failure;
-}
-}
+    @Experimental
+    @Override
+    public Handover publishToQueues(String topic, Message message) {
+        subscriptions.requireOpen(topic);
+        var properties = MessageEncoding.write(message.sentIn(CallScope.current()), ticker.now());
+        var publication =
+                new Publication(routes.toPublish(topic), true, properties, message.body());
+        try {
+            send(topic, publication);
+            return Handover.QUEUED;
+        } catch (ServiceException failure) {
+            if (publication.isReturned()) {
+                return Handover.NO_QUEUE;
+            }
+            throw failure;
+        }
+    }
 
-@Override
+    @Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
         var route = routes.toPublish(topic);

@@ -1,12 +1,21 @@
 package io.doudou.rabbitmq;
 
+import static io.doudou.testkit.Eventually.eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.doudou.broker.Broker;
+import io.doudou.broker.Handover;
+import io.doudou.broker.Message;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.option.Settings;
+import io.doudou.testkit.Messaging;
 import io.doudou.testkit.QueueContract;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.Map;
@@ -57,5 +66,18 @@ class RabbitmqQueueContractTest extends QueueContract {
     @Override
     protected void crash(Broker member) {
         Objects.requireNonNull(links.get(member)).close();
+    }
+
+    @Test
+    void anOutboxLearnsThatATopicHasNoQueue() throws Exception {
+        try (var broker = connect()) {
+            assertThat(broker.publishToQueues("orders", Message.of("early")))
+                    .isEqualTo(Handover.NO_QUEUE);
+            var got = Messaging.received(broker, "orders", SubscriptionOptions.queue("billing"));
+            assertThat(broker.publishToQueues("orders", Message.of("taken")))
+                    .isEqualTo(Handover.QUEUED);
+            eventually(() -> !got.isEmpty());
+            assertThat(got).containsExactly("taken");
+        }
     }
 }

@@ -15,12 +15,12 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
-import java.util.function.BiFunction;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 
 /**
  * Batches published messages. Each topic has at most one request in flight, and messages that
@@ -42,7 +42,7 @@ final class Publishing {
     private final Map<String, Deque<Publication>> waiting = new HashMap<>();
 
     private final BiFunction<TopicStream, List<NewMessage>, Stored> request;
-private final Ticker ticker;
+    private final Ticker ticker;
     private volatile long warningDueNanos;
 
     /**
@@ -54,7 +54,7 @@ private final Ticker ticker;
     private record Publication(NewMessage message, CompletableFuture<String> fullGroup) {}
 
     Publishing(BiFunction<TopicStream, List<NewMessage>, Stored> request, Ticker ticker) {
-this.request = request;
+        this.request = request;
         this.ticker = ticker;
         this.warningDueNanos = ticker.nanos();
     }

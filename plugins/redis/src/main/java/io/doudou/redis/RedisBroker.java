@@ -1,11 +1,10 @@
 package io.doudou.redis;
 
-import io.doudou.broker.Handover;
-
 import io.doudou.api.Api;
 import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Courier;
+import io.doudou.broker.Handover;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.StoredQueue;
@@ -58,7 +57,7 @@ public final class RedisBroker implements Broker {
     private final SubscriptionUpkeep upkeep;
     private final AbandonedQueues abandoned;
     private final Publishing publishing;
-private final Publishing toGroups;
+    private final Publishing toGroups;
     private final Courier.Office office;
     private final Subscriptions<RedisSubscription> subscriptions = new Subscriptions<>();
 
@@ -73,7 +72,7 @@ private final Publishing toGroups;
         this.ticker = ticker;
         this.foreignKeys = foreignKeys(settings.get(RedisOptions.STREAMS));
         this.publishing = new Publishing(TopicStream::publish, ticker);
-this.toGroups = new Publishing(TopicStream::publishToGroups, ticker);
+        this.toGroups = new Publishing(TopicStream::publishToGroups, ticker);
         this.keptMax = settings.get(RedisOptions.KEPT);
         this.isRequired = settings.get(RedisOptions.REQUIRED);
         this.takeover = settings.get(RedisOptions.TAKEOVER);
@@ -129,19 +128,23 @@ this.toGroups = new Publishing(TopicStream::publishToGroups, ticker);
     }
 
     @Experimental
-@Override
-public Optional<String> systemName() { return Optional.of("redis"); }
+    @Override
+    public Optional<String> systemName() {
+        return Optional.of("redis");
+    }
 
-@Experimental
-@Override
-public Handover publishToQueues(String topic, Message message) {
-subscriptions.requireOpen(topic);
-if (!publish(toGroups, topic, message.sentIn(CallScope.current()))) { return Handover.NO_QUEUE; }
-// Other programs may read their streams without a group.
-return foreignKeys.containsKey(topic) ? Handover.UNCONFIRMED : Handover.QUEUED;
-}
+    @Experimental
+    @Override
+    public Handover publishToQueues(String topic, Message message) {
+        subscriptions.requireOpen(topic);
+        if (!publish(toGroups, topic, message.sentIn(CallScope.current()))) {
+            return Handover.NO_QUEUE;
+        }
+        // Other programs may read their streams without a group.
+        return foreignKeys.containsKey(topic) ? Handover.UNCONFIRMED : Handover.QUEUED;
+    }
 
-@Override
+    @Override
     public void publish(String topic, Message message) {
         subscriptions.requireOpen(topic);
         publishNow(topic, message.sentIn(CallScope.current()));
@@ -149,30 +152,38 @@ return foreignKeys.containsKey(topic) ? Handover.UNCONFIRMED : Handover.QUEUED;
 
     /** Publishes a message; retries while a group is full, at most until the call's deadline. */
     void publishNow(String topic, Message message) {
-publish(publishing, topic, message);
-}
+        publish(publishing, topic, message);
+    }
 
-/** Returns false when the message needs a consumer group, and the topic has none. */
-private boolean publish(Publishing batches, String topic, Message message) {
+    /** Returns false when the message needs a consumer group, and the topic has none. */
+    private boolean publish(Publishing batches, String topic, Message message) {
         var stream = stream(topic);
         var entry = MessageEncoding.write(message, stream.isForeign());
         var timeout = CallScope.current().remaining(ticker, PUBLISH_WAIT);
         long end = ticker.nanos() + timeout.toNanos();
         var pause = BACKOFF.first();
         for (var fullGroup = put(batches, stream, entry, timeout); !fullGroup.isEmpty(); ) {
-if (fullGroup.equals(TopicStream.NO_GROUP)) { return false; }
+            if (fullGroup.equals(TopicStream.NO_GROUP)) {
+                return false;
+            }
             if (ticker.nanos() - end >= 0) {
                 throw groupFull(topic, fullGroup);
             }
             pause(topic, pause);
             pause = BACKOFF.next(pause);
-            fullGroup = put(batches, stream, entry, Duration.ofNanos(Math.max(1, end - ticker.nanos())));
-}
-return true;
+            fullGroup =
+                    put(
+                            batches,
+                            stream,
+                            entry,
+                            Duration.ofNanos(Math.max(1, end - ticker.nanos())));
+        }
+        return true;
     }
 
     /** Returns the name of a full consumer group; empty when the message was stored. */
-    private static String put(Publishing batches, TopicStream stream, NewMessage message, Duration timeout) {
+    private static String put(
+            Publishing batches, TopicStream stream, NewMessage message, Duration timeout) {
         try {
             return batches.publish(stream, message, timeout);
         } catch (Refusal refusal) {

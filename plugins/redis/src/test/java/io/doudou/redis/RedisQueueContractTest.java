@@ -1,12 +1,21 @@
 package io.doudou.redis;
 
+import static io.doudou.testkit.Eventually.eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.doudou.broker.Broker;
+import io.doudou.broker.Handover;
+import io.doudou.broker.Message;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.redis.option.RedisOptions;
+import io.doudou.testkit.Messaging;
 import io.doudou.testkit.QueueContract;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -50,5 +59,18 @@ class RedisQueueContractTest extends QueueContract {
     @Override
     protected void crash(Broker member) {
         server.cutOff(users.remove(member));
+    }
+
+    @Test
+    void anOutboxLearnsThatATopicHasNoQueue() throws Exception {
+        try (var broker = connect()) {
+            assertThat(broker.publishToQueues("orders", Message.of("early")))
+                    .isEqualTo(Handover.NO_QUEUE);
+            var got = Messaging.received(broker, "orders", SubscriptionOptions.queue("billing"));
+            assertThat(broker.publishToQueues("orders", Message.of("taken")))
+                    .isEqualTo(Handover.QUEUED);
+            eventually(() -> !got.isEmpty());
+            assertThat(got).containsExactly("taken");
+        }
     }
 }

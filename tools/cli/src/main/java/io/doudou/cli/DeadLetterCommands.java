@@ -215,4 +215,33 @@ final class DeadLetterCommands {
             print(response, () -> context.terminal().done(name + " is forgotten"));
         }
     }
+
+    @Command(
+            name = "adopt",
+            header = "Deliver the events that an outbox stored for another broker.",
+            description = {
+                "",
+                "After a change of GDD_BROKER, the node's broker gets them: doudou events adopt"
+                        + " outbox:redis",
+                "Use --topic if other programs on the database still have that broker.",
+                ""
+            })
+    static final class Adopt extends OfQueue {
+
+        Adopt(CommandContext context, NodeOptions node) {
+            super(context, node);
+        }
+
+        @Override
+        public void run() {
+            var response = sendTo("PUT", "/queues/adopt", List.of());
+            print(
+                    response,
+                    () ->
+                            context.terminal()
+                                    .done(
+                                            Printable.of(response.at("adopted").text())
+                                                    + " adopted"));
+        }
+    }
 }

@@ -157,7 +157,8 @@ public final class Doudou implements Runnable {
                         .addSubcommand(new DeadLetterCommands.Show(context, node))
                         .addSubcommand(new DeadLetterCommands.Replay(context, node))
                         .addSubcommand(new DeadLetterCommands.Delete(context, node))
-                        .addSubcommand(new DeadLetterCommands.Forget(context, node));
+                        .addSubcommand(new DeadLetterCommands.Forget(context, node))
+                        .addSubcommand(new DeadLetterCommands.Adopt(context, node));
         return new CommandLine(root)
                 .addSubcommand(runFile)
                 .addSubcommand(svc)

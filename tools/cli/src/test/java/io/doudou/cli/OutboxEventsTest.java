@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -64,6 +65,32 @@ class OutboxEventsTest {
         assertThat(events("forget", "billing")).contains("still serves");
         assertThat(events("forget", "gone")).contains("gone of orders is forgotten");
         awaitQueues("billing orders 0 0");
+    }
+
+    @Test
+    void anOperatorAdoptsOrForgetsTheEventsThatNoQueueHas() {
+        var database = shop.use(Database.at("jdbc:h2:mem:" + UUID.randomUUID()));
+        var outbox = shop.use(Outbox.of(database, shop.broker()));
+        isMended = true;
+        shop.subscribe("orders", this::bill, SubscriptionOptions.queue("billing")).start();
+        outbox.after(Duration.ofDays(1)).publish("orders", Message.of("tea"));
+        // As a program with Redis stores a task that is due.
+        database.jooq().execute("update doudou_outbox_scheduled set due_at = 2000100000000000000");
+        outbox.after(Duration.ofDays(1)).publish("mail", Message.of("later"));
+        outbox.publish("mail", Message.of("now"));
+        eventually(
+                () ->
+                        events().replaceAll(" +", " ")
+                                .contains(
+                                        "outbox:later mail 1 0\n"
+                                            + "outbox:redis orders 1 0\n"
+                                            + "outbox:unsubscribed mail 1 0"));
+
+        assertThat(events("adopt", "outbox:later")).contains("not stored for another broker");
+        assertThat(events("adopt", "outbox:redis")).contains("1 adopted");
+        assertThat(events("forget", "outbox:unsubscribed")).contains("of mail is forgotten");
+        eventually(() -> billed.contains("tea"));
+        awaitQueues("billing orders 0 0", "outbox:later mail 1 0");
     }
 
     private void bill(Delivery delivery) {

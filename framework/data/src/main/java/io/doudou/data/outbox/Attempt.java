@@ -1,5 +1,7 @@
 package io.doudou.data.outbox;
 
+import io.doudou.broker.DeadLetter;
+
 import org.jspecify.annotations.Nullable;
 
 import java.time.Instant;
@@ -24,7 +26,9 @@ record Attempt(StoredEvent event, Outcome outcome, @Nullable Throwable failure, 
         LEFT_BEHIND,
         /** It was not tried, because an earlier event is slow or the program is stopping. */
         POSTPONED,
-        /** It waits for the first subscription to its topic. */
+        /** Its topic has no queue; the row stays as it is. */
+        NO_QUEUE,
+        /** It is looked at again later, and has not failed. */
         HELD
     }
 
@@ -44,13 +48,21 @@ record Attempt(StoredEvent event, Outcome outcome, @Nullable Throwable failure, 
         return new Attempt(event, Outcome.LEFT_BEHIND, null);
     }
 
+    /** The copy of a dead letter needs no subscriber, because the letter stays with its queue. */
+    static Attempt withoutQueue(StoredEvent event) {
+        var isCopy =
+                DeadLetter.isTopic(event.topic())
+                        && event.message().header(DeadLetter.TOPIC).isPresent();
+        return new Attempt(event, isCopy ? Outcome.DELIVERED : Outcome.NO_QUEUE, null);
+    }
+
     static Attempt held(StoredEvent event, Instant until) {
         return new Attempt(event, Outcome.HELD, null, until);
     }
 
     /** Whether the next search finds other events in its place, and may deliver those. */
     boolean makesWay() {
-        return isDelivered() || outcome == Outcome.HELD;
+        return isDelivered() || outcome == Outcome.HELD || outcome == Outcome.NO_QUEUE;
     }
 
     boolean isDelivered() {

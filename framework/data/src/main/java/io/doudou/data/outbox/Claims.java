@@ -13,14 +13,14 @@ sealed interface Claims permits LockingClaims, LeasingClaims {
     /**
      * Searches the table for events without a pending predecessor. This may read every row.
      *
-     * @param now in Unix milliseconds
+     * @param due the rows that this process may take now
      */
-    List<StoredEvent> firstOfLanes(int max, long now);
+    List<StoredEvent> firstOfLanes(int max, Selection due);
 
     /**
      * Claims the next events of each of these lanes, and reads no other rows.
      *
      * @param max the number for each lane
      */
-    List<StoredEvent> batchesOf(List<Position> lanes, int max, long now);
+    List<StoredEvent> batchesOf(List<Position> lanes, int max, Selection due);
 }

@@ -15,7 +15,7 @@ import java.util.UUID;
 record DeadLetterRows(OutboxSql sql, QueueName queue) implements DeadLetterStore {
 
     /** How many are in memory at a time. */
-    private static final int PAGE = 20;
+    private static final int PAGE = 8;
 
     private static final String ROWS =
             " from [doudou_outbox_delivery] where [queue_id] = ? and [state] = ?";

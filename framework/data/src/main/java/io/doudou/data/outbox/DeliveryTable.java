@@ -31,8 +31,7 @@ record DeliveryTable(OutboxSql sql, QueueName queue) {
     void add(List<StoredEvent> events, Instant now) {
         var keys = new HashSet<String>();
         for (var event : events) {
-            var isParked =
-                    event.hasKey() && (!keys.add(event.key()) || last(event.key()).isPresent());
+            var isParked = event.hasKey() && (!keys.add(event.key()) || has(event.key()));
             sql.execute(
                     """
                     insert into [doudou_outbox_delivery] ([queue_id], [event_key], [message], [token],
@@ -56,8 +55,15 @@ record DeliveryTable(OutboxSql sql, QueueName queue) {
                 select %s from [doudou_outbox_delivery]
                 where [queue_id] = ? and [state] = ? and [due_at] <= ? order by %s limit %s\
                 """
-                        .formatted(PendingDelivery.COLUMNS, dueOrder(), max);
+                        .formatted(PendingDelivery.columns(sql), dueOrder(), max);
         return sql.query(query, PendingDelivery::of, queue.id(), READY, now.toEpochMilli());
+    }
+
+    /** A delivery with its message; empty if an operator has deleted it. */
+    Optional<PendingDelivery> loaded(PendingDelivery delivery) {
+        return delivery.json().length >= delivery.bytes()
+                ? Optional.of(delivery)
+                : MessageColumn.load(sql, NAME, delivery.id()).map(delivery::with);
     }
 
     /** When the first event is due, or its claim ends. */
@@ -95,20 +101,28 @@ record DeliveryTable(OutboxSql sql, QueueName queue) {
     }
 
     void noteFailure(PendingDelivery delivery, String reason) {
-        update(delivery, "[failure] = ?", OutboxSchema.failure(reason));
+        FailureColumn.store(reason, text -> update(delivery, "[failure] = ?", text));
+    }
+
+    /**
+     * Lets the process that takes the event over join this attempt, instead of beginning a second
+     * one.
+     */
+    void noteMember(PendingDelivery delivery, String member) {
+        noteFailure(delivery, FailureColumn.withMember(delivery.failure(), member));
     }
 
     void retry(PendingDelivery delivery, Retry retry, Instant now) {
+        noteFailure(delivery, retry.reason());
         update(
                 delivery,
                 """
                 [attempts] = [attempts] + 1, [unanswered] = 0, [due_at] = ?, [spent] = ?,
-                    [outage] = ?, [failure] = ?\
+                    [outage] = ?\
                 """,
                 now.plus(retry.pause()).toEpochMilli(),
                 retry.spent().toMillis(),
-                retry.isOutage() ? 1L : 0L,
-                OutboxSchema.failure(retry.reason()));
+                retry.isOutage() ? 1L : 0L);
     }
 
     void postpone(PendingDelivery delivery, Instant now, Duration pause) {
@@ -127,14 +141,14 @@ record DeliveryTable(OutboxSql sql, QueueName queue) {
 
     /** Turns an event into its dead letter; false when another process has ended it. */
     boolean bury(PendingDelivery delivery, Message letter, String reason, Instant now) {
+        noteFailure(delivery, reason);
         var isBuried =
                 update(
                         delivery,
-                        "[state] = ?, [event_key] = '', [message] = ?, [due_at] = ?, [failure] = ?",
+                        "[state] = ?, [event_key] = '', [message] = ?, [due_at] = ?",
                         DEAD,
                         MessageColumn.write(letter),
-                        now.toEpochMilli(),
-                        OutboxSchema.failure(reason));
+                        now.toEpochMilli());
         if (isBuried) {
             unparkNext(delivery);
         }
@@ -157,8 +171,9 @@ record DeliveryTable(OutboxSql sql, QueueName queue) {
         }
     }
 
-    private Optional<Long> last(String key) {
-        return inLane(key, 0, "desc");
+    /** Whether an event with this key waits or is being delivered. */
+    boolean has(String key) {
+        return inLane(key, 0, "desc").isPresent();
     }
 
     /** Each database needs another form to read the lane's index in order. */
@@ -204,9 +219,11 @@ record DeliveryTable(OutboxSql sql, QueueName queue) {
         return sql.number(query, queue.id(), DEAD).orElseThrow();
     }
 
-    /** Deletes the events up to this state, and returns their number. */
-    int clear(long lastState) {
-        var delete = "delete from [doudou_outbox_delivery] where [queue_id] = ? and [state] <= ?";
-        return sql.execute(delete, queue.id(), lastState);
+    /** Deletes the events from before a time up to this state, and returns their number. */
+    int clear(long lastState, long beforeMillis) {
+        var delete =
+                "delete from [doudou_outbox_delivery] where [queue_id] = ? and [state] <= ? and"
+                        + " [published_at] < ?";
+        return sql.execute(delete, queue.id(), lastState, beforeMillis);
     }
 }

@@ -19,7 +19,9 @@ import org.jspecify.annotations.Nullable;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -29,7 +31,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Delivers stored events to the broker: sequentially within one topic and key, otherwise
@@ -52,11 +54,18 @@ final class Dispatcher implements AutoCloseable {
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
     private static final Duration COUNT_INTERVAL = Duration.ofSeconds(1);
 
+    /**
+     * How often the last round is repeated for events that wait behind those of other processes.
+     */
+    private static final int LAST_ROUNDS_MAX = 10;
+
     private final Database database;
     private final OutboxTable table;
-    private final Broker broker;
+    private final BrokerHandover broker;
+    private final EarlierNodes earlierNodes;
+    private final StepTimer timer;
     private final Ticker ticker;
-    private final Supplier<Optional<FanOut>> preparation;
+    private final Preparation preparation;
     private final Workers workers;
     private final Worker worker;
     private final AtomicLong delivered = new AtomicLong();
@@ -78,30 +87,42 @@ final class Dispatcher implements AutoCloseable {
 
     // Used by the worker only.
     private Optional<FanOut> fanOut = Optional.empty();
+    private Instant heldUntil = Instant.MIN;
     private long leasedNanos;
     private long countedNanos;
     private boolean isCounted;
     private boolean isBrokerUnavailable;
     private boolean isDatabaseUnavailable;
 
-    Dispatcher(Database database, OutboxTable table, Broker broker, Ticker ticker) {
-        this(database, table, broker, ticker, Optional::empty);
+    /** Runs once when the table exists. */
+    interface Preparation {
+        /** Returns what takes the events in place of the broker, if anything. */
+        Optional<FanOut> run(boolean isTableNew);
     }
 
-    /**
-     * @param preparation runs once when the table exists; returns what takes the events in place of
-     *     the broker, if anything
-     */
+    Dispatcher(Database database, OutboxTable table, Broker broker, Ticker ticker) {
+        this(
+                database,
+                table,
+                broker,
+                ticker,
+                new EarlierNodes(new OutboxSql(database), table, ticker),
+                _ -> Optional.empty());
+    }
+
     Dispatcher(
             Database database,
             OutboxTable table,
             Broker broker,
             Ticker ticker,
-            Supplier<Optional<FanOut>> preparation) {
+            EarlierNodes earlierNodes,
+            Preparation preparation) {
+        this.earlierNodes = earlierNodes;
+        this.timer = new StepTimer(ticker);
         this.preparation = preparation;
         this.database = database;
         this.table = table;
-        this.broker = broker;
+        this.broker = new BrokerHandover(broker);
         this.ticker = ticker;
         this.leasedNanos = ticker.nanos();
         this.countedNanos = ticker.nanos() - COUNT_INTERVAL.toNanos();
@@ -201,6 +222,14 @@ final class Dispatcher implements AutoCloseable {
         return failed.get();
     }
 
+    long unconfirmed() {
+        return broker.unconfirmed();
+    }
+
+    Optional<String> stall() {
+        return timer.stall("the delivery of events");
+    }
+
     List<WorkerStatus> statuses() {
         return workers.statuses();
     }
@@ -213,7 +242,7 @@ final class Dispatcher implements AutoCloseable {
         boolean isLast = isLastRound();
         try {
             prepare();
-            boolean hasFailed = deliver();
+            boolean hasFailed = isLast ? deliverLast() : deliver();
             refreshBacklog(hasFailed);
             databaseRecovered();
         } catch (DatabaseUnavailable | OutcomeUnknown | TransactionConflict failure) {
@@ -253,8 +282,7 @@ final class Dispatcher implements AutoCloseable {
 
     private void prepare() {
         if (!isReady) {
-            createTable();
-            fanOut = preparation.get();
+            fanOut = preparation.run(createTable());
             synchronized (this) {
                 isReady = true;
                 notifyAll();
@@ -262,10 +290,11 @@ final class Dispatcher implements AutoCloseable {
         }
     }
 
-    private void createTable() {
+    private boolean createTable() {
         try {
-            table.create();
+            var isNew = table.create();
             isTableRefused = false;
+            return isNew;
         } catch (TransactionConflict passing) {
             throw passing;
         } catch (StatementRefused | IllegalStateException refused) {
@@ -275,18 +304,41 @@ final class Dispatcher implements AutoCloseable {
         }
     }
 
+    /** Leaves as little as it can, because after a rollback no other node takes its rows. */
+    private boolean deliverLast() throws InterruptedException {
+        var start = ticker.now();
+        table.unsubscribed().probeAllNow();
+        boolean hasFailed = deliver();
+        for (int i = 0; i < LAST_ROUNDS_MAX && !closed && table.hasDue(start); i++) {
+            awaitInterruptibly(() -> closed, ticker.nanos() + TURN.toNanos());
+            hasFailed = deliver();
+        }
+        return hasFailed;
+    }
+
     /** Delivers all events that are due; returns true if any was not delivered. */
     private boolean deliver() {
         boolean hasFailed = false;
+        var probes = timer.time(() -> table.probe(room(), this::deliver));
+        report(probes, probes.stream().anyMatch(Attempt::isDelivered));
         var rounds = new Rounds(table, ticker, this::deliver);
         while (rounds.hasNext() && !closed) {
             renewLeases();
-            var attempts = rounds.next(EVENTS_MAX - leftBehind.size(), takeWakeUp());
+            var attempts = timer.time(() -> rounds.next(room(), takeWakeUp()));
             boolean isSomeDelivered = attempts.stream().anyMatch(Attempt::isDelivered);
             hasFailed |= !attempts.stream().allMatch(Attempt::isDelivered);
             report(attempts, isSomeDelivered);
         }
         return hasFailed;
+    }
+
+    /** How many further events may be in flight. */
+    private int room() {
+        var isFull =
+                !leftBehind.isEmpty()
+                        && deliveries.stream().mapToLong(LaneDelivery::bytes).sum()
+                                >= 4L * OutboxTable.ROUND_BYTES_MAX;
+        return isFull ? 0 : EVENTS_MAX - leftBehind.size();
     }
 
     /** Clears the signal; the rounds always end with a search that begins after this. */
@@ -304,7 +356,15 @@ final class Dispatcher implements AutoCloseable {
     }
 
     private List<Attempt> deliver(List<StoredEvent> events) {
-        return fanOut.isPresent() ? fanOut.get().copy(events) : publish(events);
+        earlierNodes.note(events);
+        if (fanOut.isEmpty()) {
+            return publish(events);
+        }
+        var attempts = fanOut.get().copy(events);
+        for (var attempt : attempts) {
+            heldUntil = attempt.heldUntil().isAfter(heldUntil) ? attempt.heldUntil() : heldUntil;
+        }
+        return attempts;
     }
 
     private List<Attempt> publish(List<StoredEvent> events) {
@@ -365,17 +425,9 @@ final class Dispatcher implements AutoCloseable {
 
     private Attempt deliver(StoredEvent event) {
         try {
-            var message = event.message();
-            // The span of this publication replaces that of the original transaction.
-            var untraced = message.without("traceparent").without("tracestate");
-            message.scope()
-                    .call(
-                            () -> {
-                                broker.publish(event.topic(), untraced);
-                                return event;
-                            });
-            delivered.incrementAndGet();
-            return Attempt.delivered(event);
+            var attempt = broker.publish(event);
+            delivered.addAndGet(attempt.isDelivered() ? 1 : 0);
+            return attempt;
         } catch (Throwable failure) {
             // Errors too: the event is still stored, and the next one may succeed.
             return closed ? Attempt.postponed(event) : Attempt.failed(event, failure);
@@ -412,7 +464,7 @@ final class Dispatcher implements AutoCloseable {
                         || backlog.failing() > 0
                         || ticker.nanos() - countedNanos >= COUNT_INTERVAL.toNanos();
         if (isCounted) {
-            backlog = table.backlog();
+            backlog = timer.time(table::backlog);
             countedNanos = ticker.nanos();
         }
     }
@@ -426,10 +478,18 @@ final class Dispatcher implements AutoCloseable {
     }
 
     private Duration pause() {
+        if (heldUntil.plus(COUNT_INTERVAL).isAfter(ticker.now())) {
+            return OrderGuard.PAUSE_MIN;
+        }
         if (!isCounted) {
             return COUNT_INTERVAL;
         }
-        return backlog.nextAttempt()
+        // A probe stays due while the database is down, or too many events are in flight.
+        var soonest = ticker.now().plus(TURN);
+        var probe =
+                table.unsubscribed().nextProbe().map(due -> due.isBefore(soonest) ? soonest : due);
+        return Stream.concat(backlog.nextAttempt().stream(), probe.stream())
+                .min(Comparator.naturalOrder())
                 .map(next -> Duration.between(ticker.now(), next))
                 .filter(until -> until.compareTo(POLL_INTERVAL) < 0)
                 .orElse(POLL_INTERVAL);

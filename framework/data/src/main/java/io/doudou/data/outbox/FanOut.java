@@ -2,23 +2,16 @@ package io.doudou.data.outbox;
 
 import static java.util.Comparator.comparingLong;
 
-import io.doudou.broker.DeadLetter;
 import io.doudou.broker.DirectDelivery;
 import io.doudou.data.outbox.QueueTable.Row;
 import io.doudou.data.outbox.StoredEvent.Lane;
 import io.doudou.time.Ticker;
 
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /**
@@ -27,33 +20,28 @@ import java.util.function.Consumer;
  */
 final class FanOut {
 
-    private static final Logger LOG = System.getLogger(FanOut.class.getName());
-
-    /** For this long after the start, an event waits for the first subscription to its topic. */
-    static final Duration STARTUP = Duration.ofMinutes(1);
-
-    /** The most topics for which a lack of subscribers is logged. */
-    private static final int UNSUBSCRIBED_MAX = 1000;
-
     private final OutboxSql sql;
     private final QueueTable queues;
     private final DirectDelivery direct;
     private final Consumer<QueueName> whenAdded;
     private final Ticker ticker;
-    private final Instant startupEnd;
-    private final Set<String> heldTopics = ConcurrentHashMap.newKeySet();
-    private final Set<String> unsubscribed = ConcurrentHashMap.newKeySet();
+    private final OrderGuard guard;
 
     /**
      * @param whenAdded is called after the commit, for each queue that has got events
      */
-    FanOut(OutboxSql sql, DirectDelivery direct, Consumer<QueueName> whenAdded, Ticker ticker) {
+    FanOut(
+            OutboxSql sql,
+            DirectDelivery direct,
+            Consumer<QueueName> whenAdded,
+            OrderGuard guard,
+            Ticker ticker) {
         this.sql = sql;
         this.queues = new QueueTable(sql);
         this.direct = direct;
         this.whenAdded = whenAdded;
         this.ticker = ticker;
-        this.startupEnd = ticker.now().plus(STARTUP);
+        this.guard = guard;
     }
 
     /** Copies the events of a round, in the round's transaction if it has one. */
@@ -71,7 +59,9 @@ final class FanOut {
             }
             attempts.add(attempt);
         }
-        return present.isEmpty() ? attempts : sql.transaction(() -> store(attempts, present));
+        return present.isEmpty()
+                ? attempts
+                : sql.transaction(() -> guard.keepLast(store(attempts, present)));
     }
 
     /** Finds the queues of an event that have members; the registry may fail or take a while. */
@@ -107,12 +97,14 @@ final class FanOut {
                 served.add(row.queue().topic());
             }
         }
-        unsubscribed.removeAll(served);
+
         return attempts.stream()
                 .map(
                         each ->
-                                each.isDelivered() && !served.contains(each.event().topic())
-                                        ? unwanted(each.event())
+                                each.isDelivered()
+                                                && !each.event().isCopied()
+                                                && !served.contains(each.event().topic())
+                                        ? Attempt.withoutQueue(each.event())
                                         : each)
                 .toList();
     }
@@ -130,47 +122,9 @@ final class FanOut {
                 attempts.stream()
                         .filter(Attempt::isDelivered)
                         .map(Attempt::event)
-                        .filter(event -> event.topic().equals(queue.topic()))
+                        .filter(event -> !event.isCopied() && event.topic().equals(queue.topic()))
                         .toList();
         new DeliveryTable(sql, queue).add(events, ticker.now());
         sql.database().afterCommit(() -> whenAdded.accept(queue));
-    }
-
-    /** A program opens its outbox before it subscribes, and registries take a while. */
-    private Attempt unwanted(StoredEvent event) {
-        var topic = event.topic();
-        if (DeadLetter.isTopic(topic)) {
-            return Attempt.delivered(event);
-        }
-        if (ticker.now().isBefore(startupEnd)) {
-            heldTopics.add(topic);
-            return Attempt.held(event, startupEnd);
-        }
-        if (unsubscribed.size() < UNSUBSCRIBED_MAX && unsubscribed.add(topic)) {
-            LOG.log(
-                    Level.WARNING,
-                    "the outbox has no subscriber of {0}: its events are dropped",
-                    topic);
-        }
-        return Attempt.delivered(event);
-    }
-
-    /** Ends the wait of the events whose topic has a subscriber now; true if there were any. */
-    boolean releaseHeld() {
-        if (!ticker.now().isBefore(startupEnd)) {
-            heldTopics.clear();
-        }
-        int released = 0;
-        for (var topic : heldTopics) {
-            if (!direct.members(topic).isEmpty()) {
-                released +=
-                        sql.execute(
-                                "update [doudou_outbox] set [due_at] = 0 where [topic] = ? and"
-                                        + " [due_at] = ?",
-                                topic,
-                                startupEnd.toEpochMilli());
-            }
-        }
-        return released > 0;
     }
 }

@@ -98,7 +98,9 @@ final class LaneDelivery implements Runnable {
         }
         attempts.add(attempt);
         isStopped =
-                attempt.event().hasKey() && (!attempt.isDelivered() || isTurnOver.getAsBoolean());
+                attempt.outcome() == Attempt.Outcome.NO_QUEUE
+                        || (attempt.event().hasKey()
+                                && (!attempt.isDelivered() || isTurnOver.getAsBoolean()));
         return true;
     }
 
@@ -114,6 +116,11 @@ final class LaneDelivery implements Runnable {
         var all = new ArrayList<>(late.event().hasKey() ? attempts : List.of());
         all.add(late);
         return all;
+    }
+
+    /** The size of the messages that it keeps in memory. */
+    long bytes() {
+        return events.stream().mapToLong(StoredEvent::bytes).sum();
     }
 
     /** Interrupts the broker; what was not delivered is postponed. */

@@ -14,19 +14,20 @@ import java.util.Map;
 record LockingClaims(OutboxSql sql, Dialect dialect) implements Claims {
 
     @Override
-    public List<StoredEvent> firstOfLanes(int max, long now) {
+    public List<StoredEvent> firstOfLanes(int max, Selection due) {
         var query =
                 """
                 select %s, %s from [doudou_outbox] o
-                where [due_at] <= ? and ([event_key] = '' or not (%s))
+                where %s and ([event_key] = '' or not (%s))
                 order by [id] limit %s for update skip locked\
                 """
                         .formatted(
-                                StoredEvent.COLUMNS,
+                                StoredEvent.columns(sql),
                                 neighbour(">", "asc"),
+                                due.condition(),
                                 neighbour("<", "desc"),
                                 max);
-        return sql.query(query, StoredEvent::of, now);
+        return sql.query(query, StoredEvent::of, due.after());
     }
 
     /** The condition that the lane has a row before or after {@code o}. */
@@ -50,9 +51,9 @@ record LockingClaims(OutboxSql sql, Dialect dialect) implements Claims {
 
     /** Reads the ids without locks first, because a skipped row must end its batch. */
     @Override
-    public List<StoredEvent> batchesOf(List<Position> lanes, int max, long now) {
+    public List<StoredEvent> batchesOf(List<Position> lanes, int max, Selection due) {
         var batches = lanes.stream().map(lane -> firstIds(lane, max)).toList();
-        var locked = lock(batches.stream().flatMap(List::stream).toList(), now);
+        var locked = lock(batches.stream().flatMap(List::stream).toList(), due);
         return batches.stream()
                 .flatMap(ids -> ids.stream().takeWhile(locked::containsKey))
                 // Two lanes are one if the database ignores the case of keys.
@@ -88,17 +89,17 @@ record LockingClaims(OutboxSql sql, Dialect dialect) implements Claims {
         return sql.query(query, row -> row.getLong(1), parameters);
     }
 
-    private Map<Long, StoredEvent> lock(List<Long> ids, long now) {
+    private Map<Long, StoredEvent> lock(List<Long> ids, Selection due) {
         if (ids.isEmpty()) {
             return Map.of();
         }
         var query =
                 """
-                select %s, true from [doudou_outbox] where [id] in %s and [due_at] <= ?
+                select %s, true from [doudou_outbox] where [id] in %s and %s
                 for update skip locked\
                 """
-                        .formatted(StoredEvent.COLUMNS, OutboxSql.list(ids));
-        return sql.query(query, StoredEvent::of, now).stream()
+                        .formatted(StoredEvent.columns(sql), OutboxSql.list(ids), due.condition());
+        return sql.query(query, StoredEvent::of, due.after()).stream()
                 .collect(toMap(StoredEvent::id, identity()));
     }
 }

@@ -13,18 +13,23 @@ import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.time.Ticker;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Sends a message to the least busy member of a queue, or to each subscription that has no queue.
  * Thread-safe.
  */
 final class MemberChoice {
+
+    private static final Logger LOG = System.getLogger(MemberChoice.class.getName());
 
     /** How long a member that could not be reached is the last choice. */
     private static final Duration AVOIDANCE = Duration.ofSeconds(5);
@@ -42,6 +47,7 @@ final class MemberChoice {
     private final Map<Member, Load> loads = new HashMap<>();
     private final LinkedHashSet<Success> successes = new LinkedHashSet<>();
     private long choices;
+    private int subscribers;
 
     private record Success(String token, String member) {}
 
@@ -61,8 +67,10 @@ final class MemberChoice {
      * Makes one attempt, and throws like {@link DirectDelivery#deliver}.
      *
      * @param token is the same for all attempts of the message
+     * @param runner the id of the member that may still run this attempt, or empty; is set to the
+     *     chosen one
      */
-    Verdict send(Message message, String token, Progress progress) {
+    Verdict send(Message message, String token, Progress progress, AtomicReference<String> runner) {
         var members = queue.members(direct);
         if (members.isEmpty()) {
             throw new Unreachable(
@@ -75,14 +83,19 @@ final class MemberChoice {
                 .call(
                         () ->
                                 queue.queue().isPresent()
-                                        ? toOne(members, untraced, progress)
+                                        ? toOne(members, untraced, progress, runner)
                                         : toEach(members, untraced, token, progress));
     }
 
-    private Verdict toOne(List<Member> members, Message message, Progress progress) {
+    private Verdict toOne(
+            List<Member> members,
+            Message message,
+            Progress progress,
+            AtomicReference<String> runner) {
         var untried = new ArrayList<>(members);
         while (true) {
-            var member = choose(members, untried);
+            var member = choose(members, untried, String.valueOf(runner.get()));
+            runner.set(member.id());
             untried.remove(member);
             var isSilent = false;
             try {
@@ -102,12 +115,13 @@ final class MemberChoice {
         }
     }
 
-    private synchronized Member choose(List<Member> members, List<Member> untried) {
+    private synchronized Member choose(List<Member> members, List<Member> untried, String runner) {
         loads.entrySet()
                 .removeIf(each -> each.getValue().running == 0 && !members.contains(each.getKey()));
         var now = ticker.nanos();
         var order =
-                comparing((Member each) -> load(each).avoidedUntilNanos - now > 0)
+                comparing((Member each) -> !each.id().equals(runner))
+                        .thenComparing(each -> load(each).avoidedUntilNanos - now > 0)
                         .thenComparingDouble(
                                 each -> (double) load(each).running / each.concurrency())
                         .thenComparingLong(each -> load(each).lastChoice);
@@ -130,6 +144,7 @@ final class MemberChoice {
 
     /** The message is tried again if any of them wants that, and dead if any gives it up. */
     private Verdict toEach(List<Member> members, Message message, String token, Progress progress) {
+        warnOfMissing(members.size());
         Verdict result = new Handled();
         var failures = new ArrayList<RuntimeException>();
         var handled = new ArrayList<Success>();
@@ -154,6 +169,21 @@ final class MemberChoice {
             throw failures.getFirst();
         }
         return result;
+    }
+
+    /** Such a subscription has no name by which it could be known when it comes back. */
+    private synchronized void warnOfMissing(int present) {
+        if (present < subscribers) {
+            LOG.log(
+                    Level.WARNING,
+                    "{0} of {1} subscriptions to {2} have ended, and miss its events from now on,"
+                        + " because they have no queue; give each service that needs every event a"
+                        + " queue",
+                    subscribers - present,
+                    subscribers,
+                    Message.clean(queue.topic()));
+        }
+        subscribers = present;
     }
 
     private synchronized boolean has(Success success) {

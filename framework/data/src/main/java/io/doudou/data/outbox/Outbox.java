@@ -1,6 +1,7 @@
 package io.doudou.data.outbox;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.PublisherAware;
@@ -23,9 +24,11 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 /**
@@ -50,6 +53,9 @@ import java.util.stream.Stream;
  * <p>Events with the same topic and {@link Message#KEY} are delivered in order; a slow or failing
  * event delays unrelated events only briefly.
  *
+ * <p>Only processes with the same kind of broker deliver an event, and it waits up to 14 days for
+ * the first queue of its topic; see {@link #unqueued}.
+ *
  * <p>With the brokers {@code memory} and {@code http}, which store nothing, an event stays in the
  * database until each queue has handled it, and so do its dead letters; see {@link #queues}.
  */
@@ -67,6 +73,9 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
     /** How long delivery continues at shutdown; other processes deliver the rest. */
     private static final Duration FLUSH_WAIT = Duration.ofSeconds(5);
 
+    /** How many problems the health check names. */
+    private static final int PROBLEMS_MAX = 10;
+
     private final Database database;
     private final OutboxTable table;
     private final Broker broker;
@@ -74,17 +83,36 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
     private final Workers workers;
     private final ScheduledEvents scheduled;
     private final Optional<OutboxQueues> queues;
+    private final EarlierNodes earlierNodes;
+    private final OrderGuard guard;
+    private final Retention retention;
+    private final Census census;
+    private final AtomicBoolean isClosed = new AtomicBoolean();
     private final Ticker ticker;
 
     private Outbox(Database database, Broker broker, Ticker ticker) {
         this.database = database;
         this.broker = broker;
         this.ticker = ticker;
-        this.table = new OutboxTable(database, ticker);
+        this.table = new OutboxTable(database, Owner.of(broker), ticker);
         this.workers = new Workers(ticker);
-        this.dispatcher = new Dispatcher(database, table, broker, ticker, this::prepare);
         var sql = new OutboxSql(database);
+        this.earlierNodes = new EarlierNodes(sql, table, ticker);
+        this.guard = new OrderGuard(sql, table.owner(), earlierNodes, ticker);
+        this.retention = new Retention(ticker);
+        this.dispatcher =
+                new Dispatcher(database, table, broker, ticker, earlierNodes, this::prepare);
         this.scheduled = new ScheduledEvents(sql, table, dispatcher::wake, workers, ticker);
+        this.census =
+                new Census(
+                        sql,
+                        table,
+                        scheduled,
+                        earlierNodes,
+                        retention,
+                        dispatcher::wake,
+                        workers,
+                        ticker);
         var direct = broker.direct();
         this.queues =
                 direct.isPresent()
@@ -93,7 +121,8 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
                                         sql,
                                         direct.get(),
                                         this::store,
-                                        dispatcher::wake,
+                                        guard,
+                                        retention,
                                         workers,
                                         ticker))
                         : Optional.empty();
@@ -123,12 +152,17 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
         return outbox;
     }
 
-    private Optional<FanOut> prepare() {
+    private Optional<FanOut> prepare(boolean isTableNew) {
         scheduled.open();
         if (queues.isEmpty()) {
             warnOfStrandedEvents();
         }
-        return queues.flatMap(OutboxQueues::open);
+        var fanOut = queues.flatMap(OutboxQueues::open);
+        if (!isTableNew && knownQueues().isEmpty()) {
+            earlierNodes.assume();
+        }
+        census.open();
+        return fanOut;
     }
 
     private void warnOfStrandedEvents() {
@@ -226,6 +260,21 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
         return List.copyOf(queues.map(OutboxQueues::list).orElse(List.of()));
     }
 
+    /**
+     * The events that no queue has yet, by topic: those for a later time ({@code outbox:later}),
+     * those without a subscriber ({@code outbox:unsubscribed}), and those of other brokers (such as
+     * {@code outbox:redis}). Each entry is a snapshot.
+     */
+    @Experimental
+    @Override
+    public List<StoredQueue> unqueued() {
+        return List.copyOf(census.list());
+    }
+
+    Census census() {
+        return census;
+    }
+
     private Collection<OutboxQueue> knownQueues() {
         return queues.map(OutboxQueues::known).orElse(List.of());
     }
@@ -269,17 +318,30 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
                     "%d events could not be delivered, and will be retried: %s"
                             .formatted(backlog.failing(), backlog.failure()));
         }
-        var failures =
-                knownQueues().stream().flatMap(each -> each.status().failure().stream()).toList();
-        if (!failures.isEmpty()) {
-            throw new IllegalStateException(String.join("; ", failures));
+        var problems = new ArrayList<String>();
+        dispatcher.stall().ifPresent(problems::add);
+        knownQueues()
+                .forEach(
+                        each ->
+                                each.worker()
+                                        .stall()
+                                        .or(each.status()::failure)
+                                        .ifPresent(problems::add));
+        census.known().forEach(each -> each.status().failure().ifPresent(problems::add));
+        if (!problems.isEmpty()) {
+            int more = problems.size() - PROBLEMS_MAX;
+            throw new IllegalStateException(
+                    String.join("; ", problems.stream().limit(PROBLEMS_MAX).toList())
+                            + (more > 0 ? "; doudou events lists " + more + " more" : ""));
         }
     }
 
     @Override
     @SuppressWarnings("deprecation") // Earlier programs call it; metrics() returns the same.
     public List<Figure> figures() {
-        return Figure.listOf(new OutboxMetrics(dispatcher, knownQueues()).at(ticker.now()));
+        return Figure.listOf(
+                new OutboxMetrics(dispatcher, knownQueues(), census.known(), retention.total())
+                        .at(ticker.now()));
     }
 
     /** Delivers pending events for at most a few seconds, then stops delivering. */
@@ -296,8 +358,31 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
     @Override
     public void close() {
         scheduled.close();
+        census.close();
         dispatcher.close();
         queues.ifPresent(OutboxQueues::close);
+        if (!isClosed.getAndSet(true)
+                && dispatcher.isReady()
+                && !table.owner().equals(Owner.NONE)) {
+            // A database that is down must not hold up the stop.
+            var thread = Thread.startVirtualThread(this::handOver);
+            Signal.poll(() -> !thread.isAlive(), FLUSH_WAIT);
+        }
+    }
+
+    private void handOver() {
+        try {
+            guard.release();
+            earlierNodes.handOver(scheduled.groups());
+        } catch (RuntimeException failure) {
+            if (!database.isClosed()) {
+                LOG.log(
+                        Level.WARNING,
+                        "the outbox could not count its events at the stop; they stay for nodes of"
+                                + " 0.3.0 or later",
+                        failure);
+            }
+        }
     }
 
     @Override

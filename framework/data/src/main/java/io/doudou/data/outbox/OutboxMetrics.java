@@ -10,7 +10,11 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The metrics of an outbox. Where it keeps queues, an event counts once for each of them. */
-record OutboxMetrics(Dispatcher dispatcher, Collection<OutboxQueue> queues) {
+record OutboxMetrics(
+        Dispatcher dispatcher,
+        Collection<OutboxQueue> queues,
+        List<UnqueuedEvents> unqueued,
+        long expired) {
 
     List<Metric> at(Instant now) {
         var backlog = dispatcher.backlog();
@@ -31,6 +35,27 @@ record OutboxMetrics(Dispatcher dispatcher, Collection<OutboxQueue> queues) {
                         "doudou_outbox_dead_letters",
                         "Dead letters in the database.",
                         sum(0, queue -> queue.counts().dead())),
+                Metric.gauge(
+                        "doudou_outbox_scheduled",
+                        "Events for a later time.",
+                        count(UnqueuedEvents.Kind.LATER)),
+                Metric.gauge(
+                        "doudou_outbox_unsubscribed",
+                        "Events whose topic has no queue.",
+                        count(UnqueuedEvents.Kind.UNSUBSCRIBED)),
+                Metric.gauge(
+                        "doudou_outbox_other_brokers",
+                        "Events that were stored for another broker.",
+                        count(UnqueuedEvents.Kind.OTHER_BROKER)),
+                Metric.counter(
+                        "doudou_outbox_expired_total",
+                        "Events that this process has deleted because no subscriber came.",
+                        (double) expired),
+                Metric.counter(
+                        "doudou_outbox_unconfirmed_total",
+                        "Delivered events of which the broker did not tell whether a queue has"
+                                + " them.",
+                        (double) dispatcher.unconfirmed()),
                 Metric.counter(
                         "doudou_outbox_delivered_total",
                         "Events that this process has delivered.",
@@ -39,6 +64,13 @@ record OutboxMetrics(Dispatcher dispatcher, Collection<OutboxQueue> queues) {
                         "doudou_outbox_failed_attempts_total",
                         "Attempts of this process to deliver an event that have failed.",
                         sum(dispatcher.failed(), queue -> queue.worker().endings().failures())));
+    }
+
+    private double count(UnqueuedEvents.Kind kind) {
+        return unqueued.stream()
+                .filter(each -> each.kind() == kind)
+                .mapToDouble(UnqueuedEvents::backlog)
+                .sum();
     }
 
     private double sum(long own, ToLongFunction<OutboxQueue> metric) {

@@ -21,15 +21,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 
 /** One queue of the outbox: its worker, its state, and what operators can do. Thread-safe. */
 final class OutboxQueue implements StoredQueue {
 
     private static final Logger LOG = System.getLogger(OutboxQueue.class.getName());
-
-    /** How long events wait for subscriptions without a queue, which need never come back. */
-    static final Duration UNQUEUED_WAIT = Duration.ofMinutes(10);
 
     /** A queue whose events wait this long without a member counts as failing. */
     private static final Duration ABSENCE_MAX = Duration.ofSeconds(10);
@@ -86,7 +84,7 @@ final class OutboxQueue implements StoredQueue {
     }
 
     /** Takes a new snapshot of its rows. */
-    void update(QueueCounts latest) {
+    void update(QueueCounts latest, Retention retention) {
         counts = latest;
         var now = ticker.now();
         if (latest.waiting() == 0 || members.capacity() > 0 || heartbeat.isServedElsewhere()) {
@@ -102,10 +100,13 @@ final class OutboxQueue implements StoredQueue {
         } else {
             trouble = Optional.empty();
         }
-        if (name.queue().isEmpty()
-                && absence.compareTo(UNQUEUED_WAIT) >= 0
-                && isOverdue(UNQUEUED_WAIT)) {
-            expire();
+        // Subscriptions without a queue need never come back.
+        if (name.queue().isEmpty() && latest.oldest().isPresent()) {
+            retention.apply(
+                    name.topic(),
+                    servedAt,
+                    latest.oldest().get(),
+                    limit -> delete(DeliveryTable.PARKED, limit.toEpochMilli()));
         }
     }
 
@@ -130,24 +131,14 @@ final class OutboxQueue implements StoredQueue {
                 Optional.of(new Trouble(trouble.map(Trouble::since).orElse(ticker.now()), reason));
     }
 
-    private void expire() {
-        int dropped = delete(DeliveryTable.PARKED);
-        LOG.log(
-                Level.WARNING,
-                "{0} events of {1} are dropped, because its subscribers without a queue have been"
-                        + " gone for {2}; events wait for a queue without a limit",
-                dropped,
-                name.topic(),
-                Durations.format(UNQUEUED_WAIT));
-    }
-
-    /** Deletes the rows up to this state, and the queue if none is left. */
-    private int delete(long lastState) {
+    /** Deletes the rows from before a time up to this state, and the queue if none is left. */
+    private int delete(long lastState, long beforeMillis) {
         return sql.transaction(
                 () -> {
                     queues.lock(name);
-                    int deleted = table.clear(lastState);
-                    if (deadLetters.count() == 0) {
+                    int deleted = table.clear(lastState, beforeMillis);
+                    table.repair();
+                    if (deadLetters.count() == 0 && table.waiting() == 0) {
                         queues.delete(name);
                     }
                     return deleted;
@@ -188,7 +179,10 @@ final class OutboxQueue implements StoredQueue {
         var id = UUID.randomUUID().toString();
         try {
             return switch (members.send(
-                    message, id, new Progress(id, 0, Duration.ZERO, false, true))) {
+                    message,
+                    id,
+                    new Progress(id, 0, Duration.ZERO, false, true),
+                    new AtomicReference<>(""))) {
                 case Handled _ -> Optional.empty();
                 case Retry retry -> Optional.of(retry.reason());
                 case GivenUp givenUp -> Optional.of(givenUp.reason());
@@ -209,7 +203,7 @@ final class OutboxQueue implements StoredQueue {
                     "another process serves %s; stop it, wait %s, and then forget the queue"
                             .formatted(name, Durations.format(Heartbeat.TTL)));
         }
-        int deleted = delete(DeliveryTable.DEAD);
+        int deleted = delete(DeliveryTable.DEAD, Long.MAX_VALUE);
         LOG.log(
                 Level.INFO,
                 "the outbox has forgotten {0}, with {1} events and dead letters",

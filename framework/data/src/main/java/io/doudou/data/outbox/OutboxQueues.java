@@ -44,7 +44,7 @@ final class OutboxQueues implements AutoCloseable {
     private final QueueTable table;
     private final DirectDelivery direct;
     private final BiConsumer<String, Message> outbox;
-    private final Runnable wakeOutbox;
+    private final Retention retention;
     private final Workers workers;
     private final Ticker ticker;
     private final FanOut fanOut;
@@ -69,17 +69,18 @@ final class OutboxQueues implements AutoCloseable {
             OutboxSql sql,
             DirectDelivery direct,
             BiConsumer<String, Message> outbox,
-            Runnable wakeOutbox,
+            OrderGuard guard,
+            Retention retention,
             Workers workers,
             Ticker ticker) {
         this.sql = sql;
         this.table = new QueueTable(sql);
         this.direct = direct;
         this.outbox = outbox;
-        this.wakeOutbox = wakeOutbox;
+        this.retention = retention;
         this.workers = workers;
         this.ticker = ticker;
-        this.fanOut = new FanOut(sql, direct, this::added, ticker);
+        this.fanOut = new FanOut(sql, direct, this::added, guard, ticker);
         this.watch = new Loop(workers, "outbox-queues", sql.database(), this::watch);
     }
 
@@ -143,9 +144,7 @@ final class OutboxQueues implements AutoCloseable {
         }
         rememberNewQueues();
         known().forEach(queue -> queue.heartbeat().renew());
-        if (fanOut.releaseHeld()) {
-            wakeOutbox.run();
-        }
+
         return WATCH_INTERVAL;
     }
 
@@ -160,7 +159,8 @@ final class OutboxQueues implements AutoCloseable {
         countFrom = end.plus(Duration.between(start, end).multipliedBy(PAUSE_PER_COUNT));
         countBy = end.plus(POLL_INTERVAL);
         open.forEach(
-                (name, queue) -> queue.update(counts.getOrDefault(name.id(), QueueCounts.NONE)));
+                (name, queue) ->
+                        queue.update(counts.getOrDefault(name.id(), QueueCounts.NONE), retention));
     }
 
     /** Before its first event, so that a queue whose members are down by then still gets it. */

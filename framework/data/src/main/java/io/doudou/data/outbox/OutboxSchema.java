@@ -17,15 +17,13 @@ record OutboxSchema(OutboxSql sql) {
 
     static final int KEY_CHARS_MAX = 255;
 
-    private static final int FAILURE_CHARS_MAX = 1000;
-
     private static final Column ID =
             new Column("id", "LONG", List.of(), true, true, false, 0, 0, 0, "", "", "");
 
     private static final Column TOPIC = text("topic", Broker.TOPIC_CHARS_MAX);
     private static final Column KEY = text("event_key", KEY_CHARS_MAX);
     private static final Column MESSAGE = column("message", "BYTES");
-    private static final Column FAILURE = text("failure", FAILURE_CHARS_MAX);
+    private static final Column FAILURE = text("failure", FailureColumn.CHARS_MAX);
 
     static final RecordDescription EVENTS =
             table(
@@ -120,13 +118,6 @@ record OutboxSchema(OutboxSql sql) {
         } catch (StatementRefused missing) {
             return false;
         }
-    }
-
-    /** A text as the column {@code failure} can hold it. */
-    static String failure(String text) {
-        // PostgreSQL cannot store U+0000.
-        var clean = text.replace('\0', ' ');
-        return clean.substring(0, Math.min(clean.length(), FAILURE_CHARS_MAX));
     }
 
     private static RecordDescription table(

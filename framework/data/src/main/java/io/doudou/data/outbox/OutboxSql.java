@@ -52,6 +52,15 @@ record OutboxSql(Database database) {
         return database.dialect() == Dialect.H2 ? constant + order : order;
     }
 
+    /** The column {@code topic}, compared exactly although the table may ignore case. */
+    String exactTopic() {
+        return isMySql() ? "cast(convert([topic] using utf8mb4) as binary)" : "[topic]";
+    }
+
+    private boolean isMySql() {
+        return database.dialect() == Dialect.MYSQL || database.dialect() == Dialect.MARIADB;
+    }
+
     /** The first column of the first row. */
     Optional<Long> number(String sql, Object... parameters) {
         return query(sql, row -> row.getLong(1), parameters).stream().findFirst();

@@ -12,6 +12,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -40,41 +41,69 @@ final class OutboxTable {
     /** How long a leased event is hidden from other processes. */
     private static final Duration LEASE = Duration.ofSeconds(30);
 
+    /** The size of the large messages of one round. The last one may exceed that. */
+    static final int ROUND_BYTES_MAX = 4 << 20;
+
+    private final Owner owner;
+    private final UnsubscribedTopics unsubscribed;
     private final Database database;
     private final Ticker ticker;
     private final OutboxSql sql;
     private final Claims claims;
 
     OutboxTable(Database database, Ticker ticker) {
+        this(database, Owner.NONE, ticker);
+    }
+
+    OutboxTable(Database database, Owner owner, Ticker ticker) {
+        this.owner = owner;
         this.database = database;
         this.ticker = ticker;
         this.sql = new OutboxSql(database);
+        this.unsubscribed = new UnsubscribedTopics(sql, owner, ticker);
         this.claims =
                 database.dialect() == Dialect.SQLITE
-                        ? new LeasingClaims(sql, LEASE)
+                        ? new LeasingClaims(sql, LEASE, ticker)
                         : new LockingClaims(sql, database.dialect());
     }
 
-    /** Creates the table if it is missing. */
-    void create() {
-        new OutboxSchema(sql).create(OutboxSchema.EVENTS);
+    Owner owner() {
+        return owner;
+    }
+
+    UnsubscribedTopics unsubscribed() {
+        return unsubscribed;
+    }
+
+    /** Creates the table if it is missing; true if it was. */
+    boolean create() {
+        var schema = new OutboxSchema(sql);
+        var isMissing = !schema.exists(OutboxSchema.EVENTS);
+        if (isMissing) {
+            schema.create(OutboxSchema.EVENTS);
+        }
+        return isMissing;
     }
 
     /** Adds an event, in the current transaction if there is one. */
     void add(String topic, String key, Message message) {
-        add(topic, key, MessageColumn.write(message));
+        add(owner, topic, key, MessageColumn.write(message));
     }
 
-    void add(String topic, String key, byte[] json) {
+    void add(Owner of, String topic, String key, byte[] json) {
+        var isOwned = !of.equals(Owner.NONE);
         sql.execute(
                 """
                 insert into [doudou_outbox] ([topic], [event_key], [message], [published_at],
-                    [due_at], [attempts], [failure]) values (?, ?, ?, ?, 0, 0, '')\
+                    [due_at], [attempts], [failure]) values (?, ?, ?, ?, ?, ?, ?)\
                 """,
                 topic,
                 key,
                 json,
-                ticker.now().toEpochMilli());
+                ticker.now().toEpochMilli(),
+                of.base(),
+                isOwned ? 1L : 0L,
+                isOwned ? FailureColumn.OWNED : FailureColumn.UNOWNED);
     }
 
     /**
@@ -84,7 +113,45 @@ final class OutboxTable {
      * @param delivery is called once with up to {@code max} events in their order
      */
     List<Attempt> take(int max, Function<List<StoredEvent>, List<Attempt>> delivery) {
-        return take(() -> claims.firstOfLanes(max, ticker.now().toEpochMilli()), delivery);
+        return take(() -> claims.firstOfLanes(max, due().and(unsubscribed.others())), delivery);
+    }
+
+    /** Tries one event of each of at most {@code max} topics that had no queue a while ago. */
+    List<Attempt> probe(int max, Function<List<StoredEvent>, List<Attempt>> delivery) {
+        var ids = unsubscribed.dueProbes(max);
+        if (ids.isEmpty()) {
+            return List.of();
+        }
+        var chosen = due().and(Selection.of("[id] in " + OutboxSql.list(ids)));
+        var attempts = take(() -> claims.firstOfLanes(max, chosen), delivery);
+        unsubscribed.probed(ids, attempts);
+        return attempts;
+    }
+
+    private Selection due() {
+        var now = ticker.now();
+        return Selection.of(
+                "([due_at] <= ? or [due_at] between ? and ?)",
+                now.toEpochMilli(),
+                owner.base(),
+                owner.dueAt(now));
+    }
+
+    /**
+     * Whether an event from before this time is due, and so waits for another process or its key.
+     */
+    boolean hasDue(Instant publishedBy) {
+        var rows =
+                Selection.of(
+                                "[published_at] <= ? and [failure] = ? and " + owner.rows(),
+                                publishedBy.toEpochMilli(),
+                                FailureColumn.OWNED)
+                        .and(due())
+                        .and(unsubscribed.others());
+        return sql.number(
+                        "select [id] from [doudou_outbox] where " + rows.condition() + " limit 1",
+                        rows.after())
+                .isPresent();
     }
 
     /**
@@ -92,23 +159,44 @@ final class OutboxTable {
      */
     List<Attempt> take(
             List<Position> lanes, int max, Function<List<StoredEvent>, List<Attempt>> delivery) {
-        return take(() -> claims.batchesOf(lanes, max, ticker.now().toEpochMilli()), delivery);
+        return take(() -> claims.batchesOf(lanes, max, due()), delivery);
     }
 
     private List<Attempt> take(
             Supplier<List<StoredEvent>> claim,
             Function<List<StoredEvent>, List<Attempt>> delivery) {
         if (claims instanceof LeasingClaims) {
-            var attempts = delivery.apply(claim.get());
+            var attempts = deliver(claim.get(), delivery);
             database.transaction(() -> recordOutcomes(attempts, true));
             return attempts;
         }
         return sql.transaction(
                 () -> {
-                    var attempts = delivery.apply(claim.get());
+                    var attempts = deliver(claim.get(), delivery);
                     recordOutcomes(attempts, false);
                     return attempts;
                 });
+    }
+
+    /** Delivers the first events, as far as they fit into memory. */
+    private List<Attempt> deliver(
+            List<StoredEvent> claimed, Function<List<StoredEvent>, List<Attempt>> delivery) {
+        var loaded = new ArrayList<StoredEvent>();
+        long bytes = 0;
+        int next = 0;
+        for (; next < claimed.size() && bytes < ROUND_BYTES_MAX; next++) {
+            var event = claimed.get(next);
+            if (event.isLoaded()) {
+                loaded.add(event);
+            } else {
+                bytes += event.bytes();
+                MessageColumn.load(sql, NAME, event.id()).map(event::with).ifPresent(loaded::add);
+            }
+        }
+        var attempts = new ArrayList<>(unsubscribed.note(delivery.apply(loaded)));
+        claimed.subList(next, claimed.size())
+                .forEach(event -> attempts.add(Attempt.postponed(event)));
+        return attempts;
     }
 
     private void recordOutcomes(List<Attempt> attempts, boolean isLeased) {
@@ -121,10 +209,10 @@ final class OutboxTable {
                 .forEach(attempt -> recordFailure(attempt, !delivered.isEmpty()));
         attempts.stream()
                 .filter(attempt -> attempt.outcome() == Outcome.HELD)
-                .findFirst()
-                .ifPresent(held -> setDue(ids(attempts, Outcome.HELD), held.heldUntil()));
+                .forEach(held -> setDue(List.of(held.event().id()), held.heldUntil()));
         if (isLeased) {
             setDue(ids(attempts, Outcome.POSTPONED), Instant.EPOCH);
+            setDue(ids(attempts, Outcome.NO_QUEUE), Instant.EPOCH);
         } else {
             lease(ids(attempts, Outcome.LEFT_BEHIND));
         }
@@ -139,18 +227,19 @@ final class OutboxTable {
 
     private void recordFailure(Attempt attempt, boolean isSomeDelivered) {
         var pause = isSomeDelivered ? BACKOFF.after(attempt.event().attempts() + 1L) : OUTAGE_PAUSE;
-        sql.execute(
-                """
-                update [doudou_outbox] set [attempts] = [attempts] + 1, [failure] = ?,
-                    [due_at] = ? where [id] = ?\
-                """,
-                OutboxSchema.failure(String.valueOf(attempt.failure())),
-                ticker.now().plus(pause).toEpochMilli(),
-                attempt.event().id());
+        var update =
+                "update [doudou_outbox] set [attempts] = ?, [failure] = ?, [due_at] = %s + ? where [id] = ?"
+                        .formatted(Owner.BASE);
+        var event = attempt.event();
+        long due = ticker.now().plus(pause).toEpochMilli();
+        FailureColumn.store(
+                String.valueOf(attempt.failure()),
+                text -> sql.execute(update, event.attempts() + 1L, text, due, event.id()));
     }
 
     /** Records outcomes after their round has ended. */
-    void recordLate(List<Attempt> attempts) {
+    void recordLate(List<Attempt> late) {
+        var attempts = unsubscribed.note(late);
         database.transaction(() -> recordOutcomes(attempts, true));
     }
 
@@ -162,28 +251,28 @@ final class OutboxTable {
     private void setDue(Collection<Long> ids, Instant due) {
         if (!ids.isEmpty()) {
             sql.execute(
-                    "update [doudou_outbox] set [due_at] = ? where [id] in " + OutboxSql.list(ids),
+                    "update [doudou_outbox] set [due_at] = %s + ? where [id] in %s"
+                            .formatted(Owner.BASE, OutboxSql.list(ids)),
                     due.toEpochMilli());
         }
     }
 
+    /** Counts the rows that this process can deliver. */
     Backlog backlog() {
-        var all =
-                sql.query(
-                                """
-                                select count(*), min([published_at]), count(case when [attempts] > 0 then 1
-                                    end), min(case when [attempts] > 0 then [due_at] end)
-                                from [doudou_outbox]\
-                                """,
-                                row ->
-                                        new Backlog(
-                                                row.getLong(1),
-                                                instant(row, 2),
-                                                row.getLong(3),
-                                                instant(row, 4),
-                                                ""))
-                        .getFirst();
-        return all.failing() == 0 ? all : all.withFailure(firstFailure());
+        var rows = Selection.of(owner.deliverableRows()).and(unsubscribed.others());
+        var query =
+                """
+                select count(*), min([published_at]), count(case when %1$s then 1 end),
+                    min(case when %1$s then %2$s end)
+                from [doudou_outbox] where %3$s\
+                """
+                        .formatted(FailureColumn.FAILING, Owner.DUE, rows.condition());
+        var all = sql.query(query, OutboxTable::backlog, rows.after()).getFirst();
+        return all.failing() == 0 ? all : all.withFailure(firstFailure(rows));
+    }
+
+    private static Backlog backlog(ResultSet row) throws SQLException {
+        return new Backlog(row.getLong(1), instant(row, 2), row.getLong(3), instant(row, 4), "");
     }
 
     private static Optional<Instant> instant(ResultSet row, int column) throws SQLException {
@@ -191,23 +280,14 @@ final class OutboxTable {
         return row.wasNull() ? Optional.empty() : Optional.of(Instant.ofEpochMilli(millis));
     }
 
-    private String firstFailure() {
-        return sql
-                .query(
-                        """
-                        select [id], [topic], [event_key], [failure] from [doudou_outbox]
-                        where [attempts] > 0 order by [id] limit 1\
-                        """,
-                        OutboxTable::failure)
-                .stream()
+    private String firstFailure(Selection rows) {
+        var query =
+                "select %s, true from [doudou_outbox] where %s and %s order by [id] limit 1"
+                        .formatted(
+                                StoredEvent.columns(sql), FailureColumn.FAILING, rows.condition());
+        return sql.query(query, StoredEvent::of, rows.after()).stream()
+                .map(event -> event + ": " + event.note())
                 .findFirst()
                 .orElse("");
-    }
-
-    private static String failure(ResultSet row) throws SQLException {
-        var event =
-                new StoredEvent(
-                        row.getLong(1), row.getString(2), row.getString(3), new byte[0], 1, true);
-        return event + ": " + row.getString(4);
     }
 }

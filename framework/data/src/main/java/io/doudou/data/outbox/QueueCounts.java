@@ -23,16 +23,19 @@ record QueueCounts(
 
     /** Counts the rows of all queues that have any, by the id of the queue. */
     static Map<Long, QueueCounts> read(OutboxSql sql) {
+        var failing =
+                "[state] < %s and [failure] <> '' and [failure] not like '%s%%'"
+                        .formatted(DEAD, FailureColumn.RUNNING);
         var query =
                 """
                 select [queue_id], count(case when [state] < %1$s then 1 end),
-                    count(case when [state] < %1$s and [failure] <> '' then 1 end),
+                    count(case when %2$s then 1 end),
                     count(case when [state] = %1$s then 1 end),
                     min(case when [state] < %1$s then [published_at] end),
-                    max(case when [state] < %1$s then [failure] else '' end)
+                    max(case when %2$s then [failure] else '' end)
                 from [doudou_outbox_delivery] group by [queue_id]\
                 """
-                        .formatted(DEAD);
+                        .formatted(DEAD, failing);
         var all = new HashMap<Long, QueueCounts>();
         sql.query(query, row -> Map.entry(row.getLong(1), of(row)))
                 .forEach(each -> all.put(each.getKey(), each.getValue()));
@@ -42,6 +45,11 @@ record QueueCounts(
     private static QueueCounts of(ResultSet row) throws SQLException {
         long waiting = row.getLong(2);
         var oldest = Optional.of(Instant.ofEpochMilli(row.getLong(5))).filter(_ -> waiting > 0);
-        return new QueueCounts(waiting, row.getLong(3), row.getLong(4), oldest, row.getString(6));
+        return new QueueCounts(
+                waiting,
+                row.getLong(3),
+                row.getLong(4),
+                oldest,
+                FailureColumn.reason(row.getString(6)));
     }
 }

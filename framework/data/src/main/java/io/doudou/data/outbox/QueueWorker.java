@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * Delivers the events of one queue, as many at a time as its members take. Each step is one
@@ -35,6 +36,10 @@ final class QueueWorker {
 
     private static final int RUNNING_MAX = 200;
 
+    /** No further event is claimed while the running ones have this size. */
+    private static final long RUNNING_BYTES_MAX =
+            Math.max(OutboxTable.ROUND_BYTES_MAX, Runtime.getRuntime().maxMemory() / 64);
+
     /** How often claims are renewed, and the events of other processes are looked for. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(4);
 
@@ -52,8 +57,9 @@ final class QueueWorker {
     private final Endings endings;
     private final Ticker ticker;
     private final Loop loop;
+    private final StepTimer timer;
 
-    private final Map<PendingDelivery, Thread> running = new ConcurrentHashMap<>();
+    private final Map<PendingDelivery, Running> running = new ConcurrentHashMap<>();
     private final Map<PendingDelivery, Ending> ended = new ConcurrentHashMap<>();
     private final AtomicLong wakeUps = new AtomicLong();
 
@@ -68,6 +74,9 @@ final class QueueWorker {
     private Instant renewAt = Instant.MIN;
     private Instant repairAt = Instant.MIN;
     private Instant pausedUntil = Instant.MIN;
+
+    /** An attempt, and the id of the member that makes it. */
+    private record Running(Thread thread, AtomicReference<String> member) {}
 
     /** What a step has claimed, and when the next event is due if it had room for more. */
     private record Claim(List<PendingDelivery> deliveries, Optional<Instant> nextDue) {
@@ -84,7 +93,8 @@ final class QueueWorker {
         this.members = members;
         this.endings = endings;
         this.ticker = ticker;
-        this.loop = new Loop(workers, "outbox-queue", table.sql().database(), this::step);
+        this.timer = new StepTimer(ticker);
+        this.loop = new Loop(workers, "outbox-queue", table.sql().database(), this::timedStep);
     }
 
     void start() {
@@ -105,6 +115,14 @@ final class QueueWorker {
 
     Endings endings() {
         return endings;
+    }
+
+    Optional<String> stall() {
+        return timer.stall("the delivery to " + table.queue());
+    }
+
+    private Duration timedStep() {
+        return timer.time(this::step);
     }
 
     private Duration step() {
@@ -176,9 +194,10 @@ final class QueueWorker {
                                     if (!new QueueTable(table.sql()).lock(table.queue())) {
                                         return Claim.NONE;
                                     }
-                                    over.forEach(endings::record);
+                                    over.forEach(this::record);
                                     if (isRenewing) {
                                         table.renew(others, now.plus(LEASE));
+                                        others.forEach(this::noteMember);
                                     }
                                     return claim(others, capacity - others.size(), now);
                                 });
@@ -188,6 +207,21 @@ final class QueueWorker {
         return claim;
     }
 
+    private void record(PendingDelivery delivery, Ending ending) {
+        endings.record(delivery, ending);
+        if (ending instanceof Ending.Cancelled) {
+            noteMember(delivery);
+        }
+    }
+
+    /** A member in another process goes on with its attempt when this process ends. */
+    private void noteMember(PendingDelivery delivery) {
+        Optional.ofNullable(running.get(delivery))
+                .map(attempt -> attempt.member().get())
+                .filter(member -> !member.isEmpty())
+                .ifPresent(member -> table.noteMember(delivery, member));
+    }
+
     private Claim claim(List<PendingDelivery> others, int room, Instant now) {
         if (room <= 0 || others.stream().anyMatch(QueueWorker::isSuspect)) {
             return Claim.NONE;
@@ -195,14 +229,18 @@ final class QueueWorker {
         var claimed = new ArrayList<PendingDelivery>();
         var all = table.due(room + leftUntil.size(), now);
         var due = all.stream().filter(it -> !leftUntil.containsKey(it.id())).limit(room).toList();
+        long bytes = others.stream().mapToLong(PendingDelivery::bytes).sum();
         for (var delivery : due) {
-            if (delivery.unanswered() >= UNANSWERED_MAX) {
-                buryCrashing(delivery);
+            if (bytes >= RUNNING_BYTES_MAX) {
+                return new Claim(claimed, Optional.empty());
+            } else if (delivery.unanswered() >= UNANSWERED_MAX) {
+                table.loaded(delivery).ifPresent(this::buryCrashing);
             } else if (isSuspect(delivery) && !(claimed.isEmpty() && others.isEmpty())) {
                 return new Claim(claimed, Optional.empty());
             } else {
                 table.claim(delivery, now.plus(LEASE));
-                claimed.add(delivery);
+                table.loaded(delivery).ifPresent(claimed::add);
+                bytes += delivery.bytes();
                 if (isSuspect(delivery)) {
                     return new Claim(claimed, Optional.empty());
                 }
@@ -231,21 +269,23 @@ final class QueueWorker {
     }
 
     private void begin(PendingDelivery delivery) {
+        var member = new AtomicReference<>(FailureColumn.member(delivery.failure()));
         var thread =
                 Thread.ofVirtual()
                         .name("doudou-outbox-delivery")
                         .unstarted(
                                 () -> {
-                                    ended.put(delivery, attempt(delivery));
+                                    ended.put(delivery, attempt(delivery, member));
                                     loop.wake();
                                 });
-        running.put(delivery, thread);
+        running.put(delivery, new Running(thread, member));
         thread.start();
     }
 
-    private Ending attempt(PendingDelivery delivery) {
+    private Ending attempt(PendingDelivery delivery, AtomicReference<String> member) {
         try {
-            var verdict = members.send(delivery.message(), delivery.token(), delivery.progress());
+            var verdict =
+                    members.send(delivery.message(), delivery.token(), delivery.progress(), member);
             return isCancelled && !(verdict instanceof Handled)
                     ? new Ending.Cancelled()
                     : new Ending.Judged(withLeftPause(verdict));
@@ -270,7 +310,7 @@ final class QueueWorker {
         beginClosing();
         if (!awaitIdle()) {
             isCancelled = true;
-            running.values().forEach(Thread::interrupt);
+            running.values().forEach(attempt -> attempt.thread().interrupt());
             awaitIdle();
         }
         loop.stop();

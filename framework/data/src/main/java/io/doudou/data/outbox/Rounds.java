@@ -23,7 +23,7 @@ final class Rounds {
     /** The size of one lane's batch, which is delivered again if the process dies. */
     private static final int BATCH_MAX = 100;
 
-    /** The size of all batches of a round, which are in memory together. */
+    /** The number of events in all batches of a round. */
     private static final int BATCHES_MAX = 500;
 
     /** How many times longer than the last search the batches run before the next one. */
@@ -41,6 +41,7 @@ final class Rounds {
 
     private boolean isMoreLikely = true;
     private boolean wasSearch;
+    private int rowsMax = BATCHES_MAX;
     private boolean isSearchWanted;
     private long searchedNanos;
     private long searchNanos;
@@ -64,14 +65,24 @@ final class Rounds {
      */
     List<Attempt> next(int max, boolean isWoken) {
         isSearchWanted |= isWoken;
-        wasSearch = backlogged.isEmpty() || (!wasSearch && isSearchDue());
-        var attempts = wasSearch ? search(max) : batches();
+        wasSearch = max <= 0 || backlogged.isEmpty() || (!wasSearch && isSearchDue());
+        int limit = Math.min(max, rowsMax);
+        var attempts = wasSearch ? search(limit) : batches();
+        rowsMax = rowsMax(attempts);
         backlogged = backlogged(attempts);
         isMoreLikely =
                 !wasSearch
-                        || (attempts.size() == max && attempts.stream().anyMatch(Attempt::makesWay))
+                        || (attempts.size() == limit
+                                && attempts.stream().anyMatch(Attempt::makesWay))
                         || attempts.stream().anyMatch(Rounds::mayUnblock);
         return attempts;
+    }
+
+    /** Spares the database the claim of many more large events than a round can load. */
+    private static int rowsMax(List<Attempt> last) {
+        double bytes =
+                last.stream().mapToInt(attempt -> attempt.event().bytes()).average().orElse(0);
+        return Math.clamp((long) (2 * OutboxTable.ROUND_BYTES_MAX / (bytes + 1)), 1, BATCHES_MAX);
     }
 
     private boolean isSearchDue() {
@@ -96,7 +107,7 @@ final class Rounds {
     }
 
     private List<Attempt> batches() {
-        int size = Math.clamp(BATCHES_MAX / backlogged.size(), 1, BATCH_MAX);
+        int size = Math.clamp(rowsMax / backlogged.size(), 1, BATCH_MAX);
         return table.take(backlogged, size, delivery);
     }
 
@@ -124,7 +135,7 @@ final class Rounds {
         return switch (attempt.outcome()) {
             case DELIVERED -> attempt.event().hasKey();
             case POSTPONED -> true;
-            case FAILED, LEFT_BEHIND, HELD -> false;
+            case FAILED, LEFT_BEHIND, NO_QUEUE, HELD -> false;
         };
     }
 }

@@ -6,13 +6,18 @@ import io.doudou.time.Ticker;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Keeps events for a later time, and then moves them into the outbox. They have a table of their
  * own, so that any number of them slows no other event down. Thread-safe.
  */
 final class ScheduledEvents implements AutoCloseable {
+
+    static final String NAME = "doudou_outbox_scheduled";
 
     private static final int BATCH_MAX = 100;
 
@@ -29,6 +34,14 @@ final class ScheduledEvents implements AutoCloseable {
     private volatile Optional<String> refusal = Optional.empty();
 
     private volatile Instant nextLook = Instant.MAX;
+
+    private record Row(long id, Owner owner, long dueAt) {
+        Instant due() {
+            return Instant.ofEpochMilli(dueAt - owner.base());
+        }
+    }
+
+    private record Event(String topic, String key, byte[] json) {}
 
     ScheduledEvents(
             OutboxSql sql, OutboxTable outbox, Runnable whenMoved, Workers workers, Ticker ticker) {
@@ -64,8 +77,16 @@ final class ScheduledEvents implements AutoCloseable {
                 topic,
                 key,
                 MessageColumn.write(message),
-                due.toEpochMilli());
+                outbox.owner().dueAt(due));
         sql.database().afterCommit(() -> wakeFor(due));
+    }
+
+    List<RowGroup> groups() {
+        return refusal.isEmpty() ? RowGroup.ofSchedule(sql) : List.of();
+    }
+
+    void wake() {
+        loop.wake();
     }
 
     private void wakeFor(Instant due) {
@@ -78,38 +99,50 @@ final class ScheduledEvents implements AutoCloseable {
         nextLook = Instant.MAX;
         var now = ticker.now();
         var first =
-                sql.number(
-                                "select [due_at] from [doudou_outbox_scheduled] order by [due_at],"
-                                        + " [id] limit 1")
-                        .map(Instant::ofEpochMilli);
-        if (first.filter(due -> !due.isAfter(now)).isPresent()) {
-            move(now);
+                Stream.of(Owner.NONE, outbox.owner())
+                        .distinct()
+                        .flatMap(owner -> first(owner).stream())
+                        .sorted(Comparator.comparing(Row::due).thenComparing(Row::id))
+                        .limit(BATCH_MAX)
+                        .toList();
+        var due = first.stream().filter(row -> !row.due().isAfter(now)).toList();
+        if (!due.isEmpty()) {
+            sql.transaction(
+                    () -> {
+                        due.forEach(this::move);
+                        return true;
+                    });
             whenMoved.run();
             return Duration.ZERO;
         }
         var poll = now.plus(POLL_INTERVAL);
-        nextLook = first.filter(poll::isAfter).orElse(poll);
+        nextLook = first.stream().findFirst().map(Row::due).filter(poll::isAfter).orElse(poll);
         return Duration.between(now, nextLook);
     }
 
-    private void move(Instant now) {
+    private List<Row> first(Owner owner) {
         var query =
-                """
-                select [id], [topic], [event_key], [message], 0, false from [doudou_outbox_scheduled]
-                where [due_at] <= ? order by [due_at], [id] limit %s\
-                """
-                        .formatted(BATCH_MAX);
-        sql.transaction(
-                () -> {
-                    sql.query(query, StoredEvent::of, now.toEpochMilli()).forEach(this::move);
-                    return true;
-                });
+                "select [id], [due_at] from [doudou_outbox_scheduled] where %s order by [due_at], [id] limit %s"
+                        .formatted(owner.rows(), BATCH_MAX);
+        return sql.query(query, row -> new Row(row.getLong(1), owner, row.getLong(2)));
     }
 
-    /** Of several processes that have read an event, only one deletes it. */
-    private void move(StoredEvent event) {
-        if (sql.execute("delete from [doudou_outbox_scheduled] where [id] = ?", event.id()) > 0) {
-            outbox.add(event.topic(), event.key(), event.json());
+    /**
+     * One message is in memory at a time. Of several processes that have read it, only one deletes
+     * it.
+     */
+    private void move(Row due) {
+        var from = " from [doudou_outbox_scheduled] where [id] = ? and [due_at] = ?";
+        var found =
+                sql.query(
+                        "select [topic], [event_key], [message]" + from,
+                        row -> new Event(row.getString(1), row.getString(2), row.getBytes(3)),
+                        due.id(),
+                        due.dueAt());
+        for (var event : found) {
+            if (sql.execute("delete" + from, due.id(), due.dueAt()) > 0) {
+                outbox.add(due.owner(), event.topic(), event.key(), event.json());
+            }
         }
     }
 

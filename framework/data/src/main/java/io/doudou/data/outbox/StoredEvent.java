@@ -10,24 +10,58 @@ import java.sql.SQLException;
  *
  * @param id increases in publication order
  * @param key the ordering key; empty if none
- * @param json the message as {@link MessageColumn} writes it
+ * @param json the message as {@link MessageColumn} writes it; empty until a large one is loaded
+ * @param bytes the size of that JSON
+ * @param publishedAt in Unix milliseconds
+ * @param note the {@link FailureColumn}
  * @param attempts the number of failed attempts so far
  * @param mayHaveFollowers false if it was the last of its lane when it was read
  */
 record StoredEvent(
-        long id, String topic, String key, byte[] json, int attempts, boolean mayHaveFollowers) {
+        long id,
+        String topic,
+        String key,
+        byte[] json,
+        int bytes,
+        int attempts,
+        long publishedAt,
+        String note,
+        boolean mayHaveFollowers) {
 
-    static final String COLUMNS = "[id], [topic], [event_key], [message], [attempts]";
+    static String columns(OutboxSql sql) {
+        return "[id], [topic], [event_key], "
+                + MessageColumn.inline(sql)
+                + ", [attempts], [published_at], [failure]";
+    }
 
-    /** Reads a row with {@link #COLUMNS} and a further column for {@link #mayHaveFollowers}. */
+    /** Reads a row with {@link #columns} and a further column for {@link #mayHaveFollowers}. */
     static StoredEvent of(ResultSet row) throws SQLException {
+        var note = row.getString(8);
+        int attempts = note.startsWith(FailureColumn.UNOWNED) ? 0 : row.getInt(6);
         return new StoredEvent(
                 row.getLong(1),
                 row.getString(2),
                 row.getString(3),
-                row.getBytes(4),
+                MessageColumn.inline(row, 4),
                 row.getInt(5),
-                row.getBoolean(6));
+                attempts,
+                row.getLong(7),
+                note,
+                row.getBoolean(9));
+    }
+
+    boolean isLoaded() {
+        return json.length >= bytes;
+    }
+
+    StoredEvent with(byte[] loaded) {
+        return new StoredEvent(
+                id, topic, key, loaded, bytes, attempts, publishedAt, note, mayHaveFollowers);
+    }
+
+    /** Whether its queues have it, and the row only stays for {@link OrderGuard}. */
+    boolean isCopied() {
+        return note.equals(FailureColumn.COPIED);
     }
 
     boolean hasKey() {

@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -186,6 +187,58 @@ class OutboxBacklogTest {
             assertThat(rounds.next(100, true))
                     .extracting(attempt -> attempt.event().key())
                     .containsExactly("one", "other");
+        }
+    }
+
+    @Test
+    void largeEventsAreReadAFewMegabytesAtATime() {
+        try (var database = Database.at(Databases.create(Dialect.SQLITE))) {
+            var table = table(database);
+            IntStream.range(0, 40)
+                    .forEach(
+                            i -> table.add("stock", "key " + i % 5, Message.of(new byte[500_000])));
+            var ids = new ArrayList<Long>();
+            var rounds =
+                    new Rounds(
+                            table,
+                            clock,
+                            events -> {
+                                assertThat(
+                                                events.stream()
+                                                        .mapToLong(each -> each.json().length)
+                                                        .sum())
+                                        .isLessThan(5L << 20);
+                                events.forEach(
+                                        each ->
+                                                assertThat(each.message().bodyBytes())
+                                                        .isEqualTo(500_000));
+                                events.forEach(each -> ids.add(each.id()));
+                                return events.stream().map(Attempt::delivered).toList();
+                            });
+            for (int i = 0; i < 100 && rounds.hasNext(); i++) {
+                rounds.next(100, false);
+            }
+            assertThat(ids).hasSize(40).filteredOn(id -> id % 5 == 1).isSorted();
+        }
+    }
+
+    @Tag("system")
+    @Test
+    void aSearchDoesNotReadTheEventsThatWaitForASubscriber() {
+        var settings = Settings.none().with(DatabaseOptions.URL, Databases.create(Dialect.MARIADB));
+        try (var database = Database.of(settings.with(DatabaseOptions.CONNECTIONS_MAX, 1))) {
+            var table = fill(database, table(database));
+            table.take(100, events -> events.stream().map(Attempt::withoutQueue).toList());
+            table.unsubscribed().counted(RowGroup.ofOutbox(new OutboxSql(database)));
+            table.add("orders", "one", Message.of("new"));
+            long before = handlerReads(database);
+            assertThat(table.take(100, events -> events.stream().map(Attempt::delivered).toList()))
+                    .hasSize(1);
+            assertThat(table.backlog().waiting()).isZero();
+            assertThat(handlerReads(database) - before).isLessThan(EVENTS / 10);
+
+            clock.advance(Duration.ofMinutes(1));
+            drain(database, table);
         }
     }
 

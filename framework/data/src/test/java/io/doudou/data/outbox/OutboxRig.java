@@ -7,6 +7,7 @@ import io.doudou.broker.Message;
 import io.doudou.broker.StoredQueue;
 import io.doudou.data.Database;
 import io.doudou.figure.Metric;
+import io.doudou.health.Resource;
 import io.doudou.time.Ticker;
 
 import java.sql.Connection;
@@ -65,6 +66,27 @@ final class OutboxRig implements AutoCloseable {
                     outbox.queues().forEach(each -> ((OutboxQueue) each).worker().wake());
                     return false;
                 });
+    }
+
+    /** The events that no queue has, each group as its name, topic and number. */
+    List<String> unqueued() {
+        return outbox.unqueued().stream()
+                .map(each -> each.queue().orElseThrow() + " " + each.topic() + " " + each.backlog())
+                .toList();
+    }
+
+    /** Why the check fails; empty if it passes. */
+    String health() {
+        return health(outbox);
+    }
+
+    static String health(Resource outbox) {
+        try {
+            outbox.checks().getFirst().inspection().look(null);
+            return "";
+        } catch (Exception failure) {
+            return String.valueOf(failure.getMessage());
+        }
     }
 
     long count(String rows) {

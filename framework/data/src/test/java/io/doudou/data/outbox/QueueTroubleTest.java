@@ -74,14 +74,10 @@ class QueueTroubleTest {
     @Test
     void anEventWaitsForTheFirstSubscriptionOfAProgramThatIsStarting() {
         program.publish("a1", "a2");
-        eventually(() -> program.count("doudou_outbox where due_at > 0") == 1);
+        eventually(() -> !program.outbox.unqueued().isEmpty());
         program.broker.subscribe("orders", this::handle, SubscriptionOptions.defaults());
         eventually(() -> handled.size() == 2);
         assertThat(handled).containsExactly("a1", "a2");
-
-        program.clock.skip(FanOut.STARTUP);
-        program.outbox.publish("unwanted", Message.of("x"));
-        eventually(() -> program.count("doudou_outbox") == 0);
     }
 
     @Test
@@ -158,7 +154,7 @@ class QueueTroubleTest {
     }
 
     @Test
-    void eventsWaitForAQueueWithoutALimitButNotForSubscriptionsWithoutOne() {
+    void eventsWaitForAQueueWithoutALimitAndTwoWeeksForSubscriptionsWithoutOne() {
         try (var _ =
                         program.broker.subscribe(
                                 "orders", this::handle, SubscriptionOptions.defaults());
@@ -169,6 +165,10 @@ class QueueTroubleTest {
         program.publish("a2");
         var billing = program.queue("billing");
         eventually(() -> program.metric("waiting") == 2);
+        program.clock.skip(Duration.ofDays(13));
+        eventually(() -> program.queue("").status().failure().isPresent());
+        assertThat(program.queue("").backlog()).isOne();
+        program.clock.skip(Duration.ofDays(1));
         program.skipUntil(
                 Duration.ofSeconds(30),
                 () -> program.queues("").isEmpty() && billing.status().failure().isPresent());

@@ -16,6 +16,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -78,16 +79,24 @@ public final class Backlogs implements AutoCloseable {
     // Guarded by this.
     private final LinkedHashMap<String, Set<String>> known = new LinkedHashMap<>(16, 0.75f, true);
     private final Map<Queue, Backlog> backlogs = new HashMap<>();
+    private final MissedMessages missed;
 
     public Backlogs(Sender sender, Ticker ticker) {
         this.sender = sender;
         this.ticker = ticker;
         this.workers = new Workers(ticker);
+        this.missed = new MissedMessages(ticker);
     }
 
-    /** The status of the threads that send the waiting messages. */
+    /**
+     * The status of the threads that send the waiting messages, and of the queues that miss them.
+     */
     public List<WorkerStatus> workers() {
-        return workers.statuses();
+        var all = new ArrayList<>(workers.statuses());
+        synchronized (this) {
+            all.addAll(missed.statuses());
+        }
+        return all;
     }
 
     /**
@@ -98,6 +107,7 @@ public final class Backlogs implements AutoCloseable {
      * @return the queues that get the message from here
      */
     public synchronized Set<String> keep(String topic, Set<String> present, Message message) {
+        missed.published(topic, present);
         var before = known.getOrDefault(topic, Set.of());
         if (backlogs.isEmpty() && before.equals(present)) {
             return Set.of();
@@ -222,6 +232,7 @@ public final class Backlogs implements AutoCloseable {
                 }
                 known.getOrDefault(queue.topic(), new HashSet<>()).remove(queue.name());
                 waiting.forEach(budget::giveBack);
+                missed.givenUp(queue, waiting.size());
                 return List.copyOf(waiting);
             }
         }

@@ -109,6 +109,27 @@ class BacklogsTest {
     }
 
     @Test
+    void aQueueThatMissesMessagesIsInTheLogAndInHealthUntilItIsBack() throws Exception {
+        try (var log = new LogLines(Backlogs.class)) {
+            publish("orders", BILLING, "0");
+            publish("orders", Set.of(), "1");
+            ticker.awaitSleepers(1);
+            ticker.advance(Backlogs.GRACE_PERIOD);
+            sender.deadLetters.take();
+            publish("orders", Set.of("stock"), "2");
+            publish("orders", Set.of("stock"), "3");
+            assertThat(log.with("billing of orders has no member, and has missed")).hasSize(1);
+        }
+        assertThat(backlogs.workers())
+                .filteredOn(each -> each.failingSince().isPresent())
+                .singleElement()
+                .asString()
+                .contains("has missed 3 messages");
+        publish("orders", Set.of("stock", "billing"), "4");
+        assertThat(backlogs.workers()).noneMatch(each -> each.failingSince().isPresent());
+    }
+
+    @Test
     void aDeadLetterWithoutSubscribersIsLostAndLogged() {
         try (var log = new LogLines(Backlogs.class)) {
             publish("returns", BILLING, "0");

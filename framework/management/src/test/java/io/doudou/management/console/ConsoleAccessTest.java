@@ -49,6 +49,7 @@ class ConsoleAccessTest {
                     "PUT /go-doudou/log-level?logger=access.test&level=",
                     "GET /go-doudou/dead-letters?queue=b",
                     "DELETE /go-doudou/dead-letters?queue=b&all=true",
+                    "PUT /go-doudou/queues/adopt?queue=b",
                     "DELETE /go-doudou/queues?queue=b");
 
     private static final String TOKEN = ConsoleToken.HEADER + ": " + ConsoleToken.ofUser();

@@ -42,8 +42,8 @@ import java.util.OptionalLong;
  */
 public final class TopicStream {
 
-/** Stands for the full group of a topic that has no group at all. */
-public static final String NO_GROUP = ":none";
+    /** Stands for the full group of a topic that has no group at all. */
+    public static final String NO_GROUP = ":none";
 
     /** How long messages are kept in a topic without groups, and how many. */
     private static final Duration UNSUBSCRIBED_TTL = Duration.ofMinutes(1);
@@ -127,13 +127,18 @@ public static final String NO_GROUP = ":none";
 
     /** Publishes messages in this order, until a consumer group is full. */
     public Stored publish(List<NewMessage> messages) {
-return publish(messages, UNSUBSCRIBED_MESSAGES_MAX);
-}
+        return publish(messages, UNSUBSCRIBED_MESSAGES_MAX);
+    }
 
-/** As {@link #publish(List)}, but a topic without groups takes none, and names {@link #NO_GROUP} as full. */
-public Stored publishToGroups(List<NewMessage> messages) { return publish(messages, 0); }
+    /**
+     * As {@link #publish(List)}, but a topic without groups takes none, and names {@link #NO_GROUP}
+     * as full.
+     */
+    public Stored publishToGroups(List<NewMessage> messages) {
+        return publish(messages, 0);
+    }
 
-private Stored publish(List<NewMessage> messages, int unsubscribedMax) {
+    private Stored publish(List<NewMessage> messages, int unsubscribedMax) {
         var arguments = new ArrayList<byte[]>();
         if (!isForeign()) {
             arguments.addAll(
