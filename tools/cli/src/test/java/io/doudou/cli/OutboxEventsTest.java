@@ -83,8 +83,8 @@ class OutboxEventsTest {
                         events().replaceAll(" +", " ")
                                 .contains(
                                         "outbox:later mail 1 0\n"
-                                            + "outbox:redis orders 1 0\n"
-                                            + "outbox:unsubscribed mail 1 0"));
+                                                + "outbox:redis orders 1 0\n"
+                                                + "outbox:unsubscribed mail 1 0"));
 
         assertThat(events("adopt", "outbox:later")).contains("not stored for another broker");
         assertThat(events("adopt", "outbox:redis")).contains("1 adopted");

@@ -10,6 +10,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,6 +46,7 @@ final class Census implements AutoCloseable {
 
     private volatile List<UnqueuedEvents> known = List.of();
     private volatile boolean isOpen;
+    private volatile boolean hasForeignQueues;
     private volatile long size;
 
     /** Used by the loop only. */
@@ -69,7 +71,11 @@ final class Census implements AutoCloseable {
         this.loop = new Loop(workers, "outbox-census", sql.database(), this::step);
     }
 
-    void open() {
+    /**
+     * @param hasForeignQueues whether the database has queues that this process does not serve
+     */
+    void open(boolean hasForeignQueues) {
+        this.hasForeignQueues = hasForeignQueues;
         isOpen = true;
         loop.start();
     }
@@ -116,7 +122,7 @@ final class Census implements AutoCloseable {
         return INTERVAL.plusSeconds(size / ROWS_PER_SECOND);
     }
 
-    private List<RowGroup> count() {
+    private synchronized List<RowGroup> count() {
         var waiting = RowGroup.ofOutbox(sql);
         table.unsubscribed().counted(waiting);
         waiting.forEach(group -> earlierNodes.note(group.topic(), group.lastOfEarlierRelease()));
@@ -132,7 +138,7 @@ final class Census implements AutoCloseable {
                                         each.name() + " " + each.topic(),
                                         each,
                                         UnqueuedEvents::plus));
-        known = List.copyOf(all.values());
+        known = Stream.concat(all.values().stream(), inForeignQueues().stream()).toList();
         return waiting;
     }
 
@@ -147,6 +153,49 @@ final class Census implements AutoCloseable {
     private UnqueuedEvents later(RowGroup group) {
         var kind = owner().delivers(group.owner()) ? Kind.LATER : Kind.OTHER_BROKER;
         return events(kind, ScheduledEvents.NAME, group, group.oldest());
+    }
+
+    /**
+     * They are left over after a change of the broker, unless another program still serves them.
+     */
+    private List<UnqueuedEvents> inForeignQueues() {
+        if (!hasForeignQueues) {
+            return List.of();
+        }
+        var queues = new QueueTable(sql);
+        var counts = QueueCounts.read(sql);
+        var all = new TreeMap<String, UnqueuedEvents>();
+        for (var row : queues.all()) {
+            var queue = row.queue();
+            var count = counts.getOrDefault(queue.id(), QueueCounts.NONE);
+            if (count.waiting() > 0) {
+                var rows =
+                        new TopicRows(
+                                sql,
+                                DeliveryTable.NAME,
+                                Selection.of(
+                                        "[queue_id] = ? and [state] < ?",
+                                        queue.id(),
+                                        DeliveryTable.DEAD));
+                var since =
+                        Collections.max(
+                                List.of(
+                                        count.oldest().orElseThrow(),
+                                        Instant.ofEpochMilli(queues.servedAt(queue))));
+                all.merge(
+                        queue.topic(),
+                        new UnqueuedEvents(
+                                this,
+                                Kind.FOREIGN_QUEUE,
+                                Owner.NONE,
+                                queue.topic(),
+                                count.waiting(),
+                                since,
+                                List.of(rows)),
+                        UnqueuedEvents::plus);
+            }
+        }
+        return List.copyOf(all.values());
     }
 
     /** An operator changes only the rows that were counted. */

@@ -1,6 +1,7 @@
 package io.doudou.data.outbox;
 
 import io.doudou.broker.Message;
+import io.doudou.broker.StoredQueue;
 import io.doudou.time.Ticker;
 
 import java.lang.System.Logger;
@@ -76,6 +77,19 @@ final class EarlierNodes {
     private boolean publishes(String topic) {
         var last = lastRows.get(topic);
         return last != null && last.plus(TTL).isAfter(ticker.now());
+    }
+
+    /** At the stop; their rows do not tell whether they are of a release that has queues. */
+    void warnOfBacklog(StoredQueue queue) {
+        long backlog = publishes(queue.topic()) ? queue.backlog() : 0;
+        if (backlog > 0) {
+            LOG.log(
+                    Level.WARNING,
+                    "{0} events still wait for {1}; nodes of 0.1.0 at commit 05b1fff7 do not"
+                            + " deliver them, but all later releases do",
+                    backlog,
+                    queue);
+        }
     }
 
     /** At the stop, converts the rows of the topics that they publish too, and names the rest. */

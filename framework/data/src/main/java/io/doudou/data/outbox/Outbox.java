@@ -154,21 +154,24 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
 
     private Optional<FanOut> prepare(boolean isTableNew) {
         scheduled.open();
-        if (queues.isEmpty()) {
+        var schema = new OutboxSchema(new OutboxSql(database));
+        var hasForeignQueues =
+                queues.isEmpty()
+                        && schema.exists(OutboxSchema.QUEUES)
+                        && schema.exists(OutboxSchema.DELIVERIES);
+        if (hasForeignQueues) {
             warnOfStrandedEvents();
         }
         var fanOut = queues.flatMap(OutboxQueues::open);
         if (!isTableNew && knownQueues().isEmpty()) {
             earlierNodes.assume();
         }
-        census.open();
+        census.open(hasForeignQueues);
         return fanOut;
     }
 
     private void warnOfStrandedEvents() {
-        var sql = new OutboxSql(database);
-        if (new OutboxSchema(sql).exists(OutboxSchema.DELIVERIES)
-                && !QueueCounts.read(sql).isEmpty()) {
+        if (!QueueCounts.read(new OutboxSql(database)).isEmpty()) {
             LOG.log(
                     Level.WARNING,
                     "{0} has events or dead letters, which only a process with the broker memory or"
@@ -373,6 +376,7 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
     private void handOver() {
         try {
             guard.release();
+            knownQueues().forEach(earlierNodes::warnOfBacklog);
             earlierNodes.handOver(scheduled.groups());
         } catch (RuntimeException failure) {
             if (!database.isClosed()) {

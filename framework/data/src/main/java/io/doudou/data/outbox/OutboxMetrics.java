@@ -46,7 +46,8 @@ record OutboxMetrics(
                 Metric.gauge(
                         "doudou_outbox_other_brokers",
                         "Events that were stored for another broker.",
-                        count(UnqueuedEvents.Kind.OTHER_BROKER)),
+                        count(UnqueuedEvents.Kind.OTHER_BROKER)
+                                + count(UnqueuedEvents.Kind.FOREIGN_QUEUE)),
                 Metric.counter(
                         "doudou_outbox_expired_total",
                         "Events that this process has deleted because no subscriber came.",

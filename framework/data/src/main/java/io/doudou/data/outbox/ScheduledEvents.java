@@ -102,7 +102,7 @@ final class ScheduledEvents implements AutoCloseable {
                 Stream.of(Owner.NONE, outbox.owner())
                         .distinct()
                         .flatMap(owner -> first(owner).stream())
-                        .sorted(Comparator.comparing(Row::due).thenComparing(Row::id))
+                        .sorted(Comparator.comparing(Row::due).thenComparingLong(Row::id))
                         .limit(BATCH_MAX)
                         .toList();
         var due = first.stream().filter(row -> !row.due().isAfter(now)).toList();

@@ -15,7 +15,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Events of one topic that no queue has yet, which operators see like a queue.
+ * Events of one topic that no queue of this broker has, which operators see like a queue.
  *
  * @param owner another broker, or that of this process
  * @param since from when they have waited for a queue or their broker
@@ -39,7 +39,9 @@ record UnqueuedEvents(
     enum Kind {
         LATER,
         UNSUBSCRIBED,
-        OTHER_BROKER
+        OTHER_BROKER,
+        /** In a queue of the database, while this process has a broker with queues of its own. */
+        FOREIGN_QUEUE
     }
 
     UnqueuedEvents plus(UnqueuedEvents other) {
@@ -57,6 +59,7 @@ record UnqueuedEvents(
         return switch (kind) {
             case LATER -> "outbox:later";
             case UNSUBSCRIBED -> "outbox:unsubscribed";
+            case FOREIGN_QUEUE -> "outbox:queues";
             case OTHER_BROKER -> "outbox:" + owner.name();
         };
     }
@@ -78,6 +81,11 @@ record UnqueuedEvents(
         if (kind == Kind.UNSUBSCRIBED) {
             return "%s wait for a subscriber, for up to %s days; start one, or delete them: doudou events forget %s"
                     .formatted(events, Retention.PERIOD.toDays(), name());
+        }
+        if (kind == Kind.FOREIGN_QUEUE) {
+            return events
+                    + " wait in queues of the database; run their subscribers with the broker"
+                    + " memory or http until they are handled";
         }
         return owner.isNewer()
                 ? events
@@ -101,7 +109,7 @@ record UnqueuedEvents(
 
     @Override
     public long adopt() {
-        if (owner.isNewer()) {
+        if (owner.isNewer() || kind == Kind.FOREIGN_QUEUE) {
             throw new IllegalStateException(problem());
         }
         if (kind != Kind.OTHER_BROKER) {

@@ -60,6 +60,26 @@ class OutboxReportsTest {
     }
 
     @Test
+    void eventsThatAChangeOfTheBrokerLeavesInQueuesAreReported() {
+        try (var before = new OutboxRig(url)) {
+            try (var _ = before.broker.subscribe("orders", _ -> {}, BILLING)) {
+                before.publish("a1");
+                eventually(() -> before.metric("delivered_total") == 1);
+            }
+            before.publish("a2");
+            eventually(() -> before.queue("billing").backlog() == 1);
+        }
+        try (var after = new OutboxRig(url, ServerBroker::new)) {
+            eventually(() -> after.unqueued().equals(List.of("outbox:queues orders 1")));
+            after.clock.skip(UnqueuedEvents.PATIENCE);
+            assertThat(after.health())
+                    .contains("1 events of orders wait in queues of the database");
+            after.outbox.unqueued().getFirst().forget();
+            assertThat(after.health()).isEmpty();
+        }
+    }
+
+    @Test
     void rowsOfALaterFormatAreReportedAndLeftAlone() {
         try (var program = new OutboxRig(url)) {
             program.publish("a1");
@@ -67,7 +87,8 @@ class OutboxReportsTest {
                     .jooq()
                     .execute(
                             "update doudou_outbox set due_at = 3000000000000000000, published_at ="
-                                + " 1");
+                                    + " 1");
+            eventually(() -> !program.unqueued().isEmpty());
             assertThatIllegalStateException()
                     .isThrownBy(program.outbox.unqueued().getFirst()::adopt);
             assertThat(program.health())

@@ -5,8 +5,12 @@ import static io.doudou.testkit.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Broker;
+import io.doudou.broker.DirectDelivery;
 import io.doudou.broker.Message;
+import io.doudou.broker.Receiver;
+import io.doudou.broker.Subscription;
 import io.doudou.broker.SubscriptionOptions;
+import io.doudou.broker.Terms;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
@@ -36,6 +40,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -61,7 +66,8 @@ class SharedOutboxTest {
     private final String url = asClerk(Databases.create(Dialect.POSTGRES));
 
     /** All nodes of the program reach the same subscribers, as with the broker http. */
-    @AutoClose private final Broker cluster = Broker.inMemory(Ticker.system(), new Random(SEED));
+    @AutoClose
+    private final Broker cluster = new Posting(Broker.inMemory(Ticker.system(), new Random(SEED)));
 
     @AutoClose private final Database database = Database.at(url);
 
@@ -80,7 +86,7 @@ class SharedOutboxTest {
             owner.jooq()
                     .execute(
                             "grant select, insert, update, delete on all tables in schema public to"
-                                + " "
+                                    + " "
                                     + user);
         }
         return url.replace("user=postgres", "user=" + user);
@@ -110,18 +116,22 @@ class SharedOutboxTest {
             run(second, upgraded);
             try (var rolledBack = release.open(database, cluster)) {
                 run(second, rolledBack, upgraded);
+                if (commit.equals("05b1fff7")) {
+                    // As the manual asks, because that release knows no queues.
+                    eventually(() -> isEmpty(second));
+                }
                 stop(upgraded);
                 run(second, rolledBack);
-                eventually(
-                        () ->
-                                second.count("doudou_outbox")
-                                                + second.count("doudou_outbox_delivery")
-                                        == 0);
+                eventually(() -> isEmpty(second));
             }
             assertAccounted("stock", stock);
             assertAccounted("orders", orders);
             assertThat(log.with("a node of a release before 0.3.0 publishes orders")).isNotEmpty();
         }
+    }
+
+    private static boolean isEmpty(OutboxRig program) {
+        return program.count("doudou_outbox") + program.count("doudou_outbox_delivery") == 0;
     }
 
     private void run(OutboxRig second, Broker... nodes) {
@@ -213,5 +223,36 @@ class SharedOutboxTest {
             }
         }
         assertThat(handled).containsExactly("b1", "a1", "a2");
+    }
+
+    /** Returns from {@code publish} when the receivers are done, as the broker http does. */
+    private record Posting(Broker memory) implements Broker {
+        @Override
+        public void publish(String topic, Message message) {
+            var direct = memory.direct().orElseThrow();
+            var first =
+                    new DirectDelivery.Progress(
+                            UUID.randomUUID().toString(), 0, Duration.ZERO, false, false);
+            for (var member : direct.members(topic)) {
+                if (!(direct.deliver(member, message, first) instanceof DirectDelivery.Handled)) {
+                    throw new Unreachable("the receiver fails");
+                }
+            }
+        }
+
+        @Override
+        public Optional<DirectDelivery> direct() {
+            return memory.direct();
+        }
+
+        @Override
+        public Subscription subscribe(String topic, Receiver receiver, Terms options) {
+            return memory.subscribe(topic, receiver, options);
+        }
+
+        @Override
+        public void close() {
+            memory.close();
+        }
     }
 }

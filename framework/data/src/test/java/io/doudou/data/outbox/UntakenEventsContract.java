@@ -115,7 +115,7 @@ abstract class UntakenEventsContract {
                     .jooq()
                     .execute(
                             "alter table doudou_outbox_delivery modify failure varchar(1000)"
-                                + " character set latin1 not null");
+                                    + " character set latin1 not null");
         }
         var text = "\u8c46\0\ud83d" + "\ud83d\ude00".repeat(600);
         var got = new CopyOnWriteArrayList<String>();
