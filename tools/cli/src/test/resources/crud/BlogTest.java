@@ -1,5 +1,7 @@
 package blog;
 
+import static io.doudou.service.Change.none;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -32,7 +34,7 @@ class BlogTest {
     @BeforeEach
     void serve() {
         Tables.update(database, Users.class, Post.class, Page.class);
-        app.serve(UsersServiceRoutes.of(new UsersServiceImpl(database)))
+        app.serve(UsersServiceRoutes.of(new UsersServiceImpl(database, password -> "#" + password)))
                 .serve(PostServiceRoutes.of(new PostServiceImpl(database)))
                 .serve(PageServiceRoutes.of(new PageServiceImpl(database)))
                 .start();
@@ -68,6 +70,18 @@ class BlogTest {
     }
 
     @Test
+    void aPasswordIsHashedOrRefused() throws Exception {
+        call("POST", "/users", "{'login':'ada','passwordHash':'a','mailPassword':null,'ftpPwd':'c'}").is(200);
+        call("PUT", "/users/1", "{'login':'ada','passwordHash':'d','mailPassword':'b','version':0}").is(200);
+        var stored = UsersDao.of(database).get(1L).orElseThrow();
+        assertEquals("#d#b#c", stored.passwordHash() + stored.mailPassword() + stored.ftpPwd().orElseThrow());
+
+        var input = new UsersService.UsersInput("bob", "s3cret", none(), none(), none(), null, none(), null);
+        assertThrows(IllegalStateException.class, () -> new UsersServiceImpl(database).addUsers(input));
+        assertFalse(input.toString().contains("s3cret"));
+    }
+
+    @Test
     void invalidInputIsRefused() throws Exception {
         call("POST", "/users", "{'login':'ada'}").is(400, "passwordHash");
         call("POST", "/users", "{'login':'4','passwordHash':'x'}").is(400, "login");
@@ -94,7 +108,7 @@ class BlogTest {
                 .is(200, "'login':'eve'", "'active':false", "'language':'no'", "'version':1");
         call("PUT", "/users/1", call("GET", "/users/1", "").body()).is(200);
         var stored = UsersDao.of(database).get(1L).orElseThrow();
-        assertEquals("h4sh", stored.passwordHash());
+        assertEquals("#h4sh", stored.passwordHash());
         assertEquals("t", stored.resetToken());
         call("PUT", "/users/1", "{'login':'bob','version':0}").is(409);
         call("PUT", "/users/1", "{'login':'bob'}").is(400, "version");

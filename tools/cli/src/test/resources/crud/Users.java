@@ -16,6 +16,8 @@ public record Users(
         @Pattern(regexp = "[a-z]+", flags = Pattern.Flag.CASE_INSENSITIVE) String login,
         String passwordHash,
         @Nullable String resetToken,
+        @Nullable String mailPassword,
+        java.util.Optional<String> ftpPwd,
         @Column(options = "default true") boolean active,
         @Column(options = "default 'en'") @Size(max = 2) @Nullable String language,
         @Column(options = "default current_timestamp", insertable = false, updatable = false)

@@ -20,7 +20,8 @@ public enum StricterRule {
     LOSSY_DAO_CALLS(
             "0.3.0",
             "at run time: an upsert of version 0 over a later one, an updatePresent that skips 0,"
-                    + " false or an empty value, and a DAO's stream inside a transaction");
+                    + " false or an empty value, and a DAO's stream inside a transaction"),
+    WRITE_ONLY_IN_EVENTS("0.3.0", "a component with @WriteOnly in an event");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

@@ -9,8 +9,9 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a nullable record component that responses never contain, such as a password. Events and
- * stored JSON keep it. Methods that use such a record are served over HTTP only.
+ * Marks a nullable record component that responses never contain, such as a password. Stored JSON
+ * keeps it. The compiler reports it in an event, and in a record without its own {@code
+ * toString()}. Methods that use such a record are served over HTTP only.
  *
  * <pre>{@code
  * record User(String name, @WriteOnly(required = true) @Nullable String password) {}

@@ -26,9 +26,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -54,6 +56,7 @@ public final class Input {
 
     private static final String MISSING = "is required";
     private static final String AUTHORIZATION = "Authorization";
+    private static final String MERGE_PATCH = "application/merge-patch+json";
     private static final String REPEATED = "must appear only once";
 
     private final Request request;
@@ -174,6 +177,31 @@ public final class Input {
         return textType.isEmpty()
                 ? body.read(name, codec, problems)
                 : TextBody.read(textType, body.content(), name, codec, problems);
+    }
+
+    /** Warns if the body is a JSON Merge Patch with an object at this path, which is not merged. */
+    public void checkMergePatch(String... path) {
+        if (!contentType().regionMatches(true, 0, MERGE_PATCH, 0, MERGE_PATCH.length())
+                || !(request.body() instanceof Body.Bytes body)
+                || body.isEmpty()) {
+            return;
+        }
+        var value =
+                JsonReader.<@Nullable Object>read(
+                        body.content(), "", in -> in.takeNull() ? null : in.any(), new Problems());
+        for (var name : path) {
+            value = value instanceof Map<?, ?> members ? members.get(name) : null;
+        }
+        if (value instanceof Map) {
+            System.getLogger(Input.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "a merge patch changes a part of {0}, but its Change holds a whole"
+                                + " value, which replaces the other members: give it a record of"
+                                + " Change components or a map of @Nullable values, and merge"
+                                + " these",
+                            String.join(".", path));
+        }
     }
 
     /**
@@ -544,6 +572,11 @@ public final class Input {
             return texts.isEmpty() || isLeftEmpty(scalar)
                     ? scalar.parse(fallback)
                     : optional(scalar);
+        }
+
+        /** Whether the caller has sent a value. */
+        public boolean isGiven(Scalar<?> scalar) {
+            return !texts.isEmpty() && !isLeftEmpty(scalar);
         }
 
         /** Forms also send the fields that were left empty. */

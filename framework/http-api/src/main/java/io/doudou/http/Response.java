@@ -118,12 +118,13 @@ public final class Response {
             Request request, JsonCodec<T> codec, Created<T> created) {
         return json(request, codec, created.value())
                 .withStatus(201)
-                .with("Location", location(request, created));
+                .with("Location", location(request, created))
+                .markedFor(request);
     }
 
     /** 201 without a body. */
     public static Response created(Request request, Created<?> created) {
-        return of(201).with("Location", location(request, created));
+        return of(201).with("Location", location(request, created)).markedFor(request);
     }
 
     private static String location(Request request, Created<?> created) {
@@ -138,13 +139,26 @@ public final class Response {
                 ? of(304).withHeadersOf(reply)
                 : json(request, codec, reply.value())
                         .withStatus(reply.status())
-                        .withHeadersOf(reply);
+                        .withHeadersOf(reply)
+                        .markedFor(request, reply);
     }
 
     /** The status and headers of a reply without a body. */
     public static Response reply(Request request, Reply<?> reply) {
         return of(EntityTag.isNotModified(request, reply) ? 304 : reply.status())
-                .withHeadersOf(reply);
+                .withHeadersOf(reply)
+                .markedFor(request, reply);
+    }
+
+    private Response markedFor(Request request, Reply<?> reply) {
+        return status == 200 && reply.headers().isEmpty() ? this : markedFor(request);
+    }
+
+    /** RPC protocols have only one status for success. */
+    private Response markedFor(Request request) {
+        return request.protocol() == Request.Protocol.HTTP
+                ? this
+                : with(HeaderNames.REPLY_STATUS, Integer.toString(status));
     }
 
     private Response withHeadersOf(Reply<?> reply) {

@@ -148,6 +148,18 @@ final class Crud implements Callable<Integer> {
                     "%s leaves out %s, which may be secret; callers can set but not read them"
                             .formatted(text.output(), String.join(", ", text.secrets())));
         }
+        if (!text.passwords().isEmpty()) {
+            terminal.warning(
+                    "%sImpl refuses to store %s until it can hash passwords: run \"doudou add users\", and pass Passwords.of(app)::hash to its constructor"
+                            .formatted(text.service(), String.join(", ", text.passwords())));
+        }
+        var plain =
+                text.secrets().stream().filter(name -> !text.passwords().contains(name)).toList();
+        if (!plain.isEmpty()) {
+            terminal.warning(
+                    "%sImpl stores %s as sent: hash or encrypt it there if it is a credential"
+                            .formatted(text.service(), String.join(", ", plain)));
+        }
     }
 
     /** Whether the file belongs to a service that new files would not fit. */

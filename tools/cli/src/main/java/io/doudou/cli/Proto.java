@@ -57,8 +57,10 @@ final class Proto implements Callable<Integer> {
     public Integer call() throws IOException {
         var project = Project.containing(context.folder());
         var code = new ProjectCode(context, project);
-        if (project.modules().stream()
-                .anyMatch(it -> !ModuleContract.released(it.folder()).isEmpty())) {
+        boolean hasContract =
+                project.modules().stream()
+                        .anyMatch(it -> !ModuleContract.released(it.folder()).isEmpty());
+        if (hasContract) {
             // The numbers of new fields must be recorded before another program gets them.
             ProjectContracts.compile(context).update(List.of());
         }
@@ -74,12 +76,31 @@ final class Proto implements Callable<Integer> {
                                 interfaces.putAll(ServiceCode.topics(analysis));
                                 return files(project, analysis, interfaces);
                             });
+            if (!hasContract) {
+                warnOfLosses(files);
+            }
             for (var file : files.entrySet()) {
                 var content = file.getValue().getBytes(StandardCharsets.UTF_8);
                 ProjectCode.write(project, context.terminal(), file.getKey(), content);
             }
         }
         return 0;
+    }
+
+    /** Without a contract, only the last files tell what callers have. */
+    private void warnOfLosses(Map<Path, String> files) {
+        var protos =
+                files.keySet().stream()
+                        .filter(file -> file.toString().endsWith(ProtoFiles.SUFFIX))
+                        .toList();
+        var lost = ProtoMembers.of(protos.stream().flatMap(file -> text(file).stream()));
+        lost.removeAll(ProtoMembers.of(protos.stream().map(files::get)));
+        for (var member : lost) {
+            context.terminal()
+                    .warning(
+                            "%s is gone, and callers with the old file still use it; after \"doudou svc contract\", the compiler checks such changes"
+                                    .formatted(member));
+        }
     }
 
     /** The resource folder of a package. */

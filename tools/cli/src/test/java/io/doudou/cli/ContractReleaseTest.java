@@ -5,6 +5,7 @@ import static io.doudou.cli.CommandRun.succeeding;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.ModuleContract;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
@@ -87,6 +88,23 @@ class ContractReleaseTest {
         Files.delete(file);
         assertThat(CommandRun.of(new ProjectShell(), project, "svc", "proto").output())
                 .contains("were moved to doudou.contract, which lacks them");
+    }
+
+    @Test
+    void beforeTheFirstReleaseANewProtoFileWarnsOfWhatCallersLose() throws IOException {
+        assertThat(succeeding(project, "svc", "proto")).doesNotContain("is gone");
+        var source = project.resolve("api/src/main/java/shop/Shop.java");
+        Files.writeString(
+                source,
+                Files.readString(source)
+                        .replace("int id", "int number")
+                        .replace("Item getItem(", "PageQuery getItem("));
+        FileTree.delete(project.resolve("service/src"));
+
+        assertThat(succeeding(project, "svc", "proto"))
+                .contains(
+                        "GetItemRequest.id is gone",
+                        "GetItem(GetItemRequest) returns (Item) is gone");
     }
 
     @Test

@@ -42,7 +42,7 @@ class CrudServiceTest {
         var summary = ProjectTests.run(project);
 
         assertThat(summary.getFailures()).map(TestExecutionSummary.Failure::getException).isEmpty();
-        assertThat(summary.getTestsSucceededCount()).isEqualTo(5);
+        assertThat(summary.getTestsSucceededCount()).isEqualTo(6);
     }
 
     private static Map<String, String> generated() {

@@ -60,7 +60,11 @@ final class ContractCheck {
      */
     SectionNumbers.Numbered add(Described described, Shapes shapes, TypeElement type)
             throws IOException {
-        var locks = new NumberLocks(environment.getFiler(), described.model().javaName());
+        var locks =
+                new NumberLocks(
+                        environment.getFiler(),
+                        described.model().javaName(),
+                        files.resources(type));
         var numbered =
                 SectionNumbers.of(
                         described.section(),

@@ -34,7 +34,8 @@ final class ContractFiles {
      * one.
      */
     Contract released(TypeElement type) {
-        return besideSources(type)
+        return resources(type)
+                .map(folder -> folder.resolve(Contract.FILE))
                 .filter(Files::exists)
                 .or(() -> inOutput(Contract.FILE).filter(Files::exists))
                 .map(file -> read.computeIfAbsent(file, _ -> read(file, type)))
@@ -53,7 +54,7 @@ final class ContractFiles {
     }
 
     /** Gradle and IDEs do not copy resources to the classes before they compile. */
-    private Optional<Path> besideSources(TypeElement type) {
+    Optional<Path> resources(TypeElement type) {
         var source = environment.getElementUtils().getFileObjectOf(type);
         var file = Optional.ofNullable(source).flatMap(it -> path(it.toUri()));
         var packageName =
@@ -62,7 +63,7 @@ final class ContractFiles {
         for (var part : List.of(packageName.split("\\.", -1)).reversed()) {
             root = root.map(folder -> folder.endsWith(part) ? folder.getParent() : folder);
         }
-        return root.map(folder -> folder.resolveSibling("resources").resolve(Contract.FILE));
+        return root.map(folder -> folder.resolveSibling("resources"));
     }
 
     private Optional<Path> inOutput(String name) {

@@ -61,7 +61,13 @@ final class ServedFixture implements AutoCloseable {
 
     /** The result of a method of the generated client, called over the network. */
     Object call(String service, String method, Object... arguments) throws Exception {
-        var known = Map.of("FIXTURE", address);
+        return callOver("http", service, method, arguments);
+    }
+
+    /** As {@link #call}, in the protocol of this scheme. */
+    Object callOver(String scheme, String service, String method, Object... arguments)
+            throws Exception {
+        var known = Map.of("FIXTURE", address.replaceFirst("http", scheme));
         try (var caller = Application.with(Settings.load(new String[0], known, Path.of("")))) {
             return call(caller.client("fixture"), service, method, arguments);
         }

@@ -36,7 +36,7 @@ class ToolsTest {
                                 """)
                         .errors();
 
-        assertThat(errors).hasSize(8);
+        assertThat(errors).hasSize(7);
         assertThat(String.join("\n", errors))
                 .contains(
                         "needs a doc comment",
@@ -45,7 +45,6 @@ class ToolsTest {
                         "cannot take files",
                         "cannot take a raw body",
                         "cannot take a Source",
-                        "size would be ignored",
                         "cannot have @DeepObject or @Separator");
     }
 

@@ -256,7 +256,7 @@ final class Schemas {
                 nestedScope.declarations(),
                 List.of(),
                 caller.filter(members -> !members.isSent(schema)).isPresent(),
-                side == Side.CALLER ? secrets(schema, components) : Set.of());
+                secrets(schema, components));
     }
 
     private static Set<String> secrets(Schema schema, List<Component> components) {

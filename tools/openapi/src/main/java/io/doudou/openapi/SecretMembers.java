@@ -2,13 +2,14 @@ package io.doudou.openapi;
 
 import io.doudou.openapi.Declaration.RecordType;
 
-/** Keeps passwords and write-only members out of the {@code toString()} of a client's records. */
+/** Keeps passwords and write-only members out of the {@code toString()} of generated records. */
 final class SecretMembers {
 
     private SecretMembers() {}
 
     static boolean isSecret(Node property) {
         return SchemaUses.has(property, "writeOnly")
+                || ServedMembers.isMarked(property, "writeOnly")
                 || SchemaUses.holds(property, each -> each.text("format").equals("password"));
     }
 

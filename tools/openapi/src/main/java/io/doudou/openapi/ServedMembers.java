@@ -53,7 +53,7 @@ final class ServedMembers {
         return plain;
     }
 
-    private static boolean isMarked(Node property, String mark) {
+    static boolean isMarked(Node property, String mark) {
         return Schema.layers(property).stream().anyMatch(each -> SchemaUses.has(each, mark));
     }
 

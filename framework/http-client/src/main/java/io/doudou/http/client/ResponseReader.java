@@ -17,6 +17,7 @@ import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.span.SpanStream;
 import io.doudou.http.text.ContentCharset;
 import io.doudou.http.text.ContentDisposition;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.RemoteScope;
 import io.doudou.protocol.ProblemReader;
 import io.doudou.service.Download;
@@ -111,7 +112,12 @@ final class ResponseReader {
         for (var name : response.headers().names()) {
             response.headers().all(name).forEach(text -> headers.add(new Reply.Header(name, text)));
         }
-        return new Reply<>(response.status(), headers, value);
+        var ofRpc = response.headers().get(HeaderNames.REPLY_STATUS);
+        int status =
+                ofRpc != null && ofRpc.matches("2\\d\\d")
+                        ? Integer.parseInt(ofRpc)
+                        : response.status();
+        return new Reply<>(status, headers, value);
     }
 
     /** Refuses a 304, where the result cannot express it. */

@@ -242,14 +242,15 @@ final class Exchange implements Liveness.ActiveReader {
 
     /**
      * Whether the node was closing the connection and never read the request. It then sends 408
-     * without a body and without a request id, which a handler's response would have. A gateway
-     * also requires {@code Retry-After: 0}, because handlers of other servers respond so.
+     * without a body and without a request id, which a handler's response would have. Handlers of
+     * other servers respond so too, so a request that must not run twice also needs {@code
+     * Retry-After: 0}.
      */
     private boolean isUnread(int status, HeaderList headers) {
         return status == REQUEST_TIMEOUT
-                && (request.relay() == null
-                        ? !request.isUpload()
-                        : "0".equals(headers.get("retry-after")))
+                && (request.relay() != null || !request.isUpload())
+                && ((request.relay() == null && request.isIdempotent())
+                        || "0".equals(headers.get("retry-after")))
                 && "0".equals(headers.get("content-length"))
                 && "close".equalsIgnoreCase(headers.get("connection"))
                 && headers.get("x-request-id") == null;

@@ -66,7 +66,10 @@ class NodeConnectionsTest extends RawNodeTest {
     @Test
     void aPostThatANodeHasNotReadIsSentOnAnotherConnection() throws IOException {
         var unread =
-                "HTTP/1.1 408 Request Timeout\r\nConnection: close\r\nContent-Length: 0\r\n\r\n";
+                "HTTP/1.1 408 Request Timeout\r\n"
+                        + "Connection: close\r\n"
+                        + "Content-Length: 0\r\n"
+                        + "Retry-After: 0\r\n\r\n";
         startNode(
                 connection -> {
                     connection.request();
@@ -93,6 +96,14 @@ class NodeConnectionsTest extends RawNodeTest {
 
     private NodeResponse post() {
         return client.send(Call.of("SignUp", "POST", "/sign").outgoing(), longLimit(), Shape.WHOLE);
+    }
+
+    /** Tomcat closes the connection after any 408, also that of a handler which has run. */
+    @Test
+    void aPostIsNotSentAgainAfterTheEmpty408OfAnotherKindOfServer() throws IOException {
+        respond("HTTP/1.1 408 \r\nConnection: close\r\nContent-Length: 0\r\n\r\n");
+        assertThat(post().status()).isEqualTo(408);
+        assertThat(node.connections()).isEqualTo(1);
     }
 
     @Test

@@ -34,9 +34,11 @@ import io.doudou.stream.Source;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -46,6 +48,7 @@ import java.util.function.Supplier;
  * @param protocol that calls it
  * @param endpoint the route behind its filters
  * @param match null when it is called by its name
+ * @param hasWarned whether the loss of a status or a header was logged
  */
 record RouteProcedure(
         String name,
@@ -53,7 +56,8 @@ record RouteProcedure(
         Request.Protocol protocol,
         Endpoint endpoint,
         Supplier<ServiceShapes> descriptors,
-        @Nullable RouteMatch match)
+        @Nullable RouteMatch match,
+        AtomicBoolean hasWarned)
         implements Procedure {
 
     private static final Body.Bytes NOTHING = new Body.Bytes(new byte[] {'{', '}'});
@@ -61,6 +65,16 @@ record RouteProcedure(
 
     /** The route match for the path of a request. */
     record RouteMatch(Dispatcher dispatcher, Target target, RouteTable.Found found) {}
+
+    RouteProcedure(
+            String name,
+            String service,
+            Request.Protocol protocol,
+            Endpoint endpoint,
+            Supplier<ServiceShapes> descriptors,
+            @Nullable RouteMatch match) {
+        this(name, service, protocol, endpoint, descriptors, match, new AtomicBoolean());
+    }
 
     /** A procedure that is called at the path of its route. */
     RouteProcedure(Request.Protocol protocol, RouteMatch match) {
@@ -104,7 +118,20 @@ record RouteProcedure(
             throw ForwardedMark.unknownRoute();
         }
         var request = match == null ? request(call) : request(match, call);
-        return outcome(endpoint.chain().handle(request));
+        var outcome = outcome(endpoint.chain().handle(request));
+        if (protocol != Request.Protocol.GRPC
+                && outcome instanceof Outcome.Done done
+                && done.headers().get(HeaderNames.REPLY_STATUS) != null
+                && !hasWarned.getAndSet(true)) {
+            System.getLogger(RouteProcedure.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "{0} returns a status or headers, but was called in an RPC protocol"
+                                + " that may transmit only the value: call it over HTTP or gRPC, or"
+                                + " put them into the value",
+                            name);
+        }
+        return outcome;
     }
 
     private Request request(RouteMatch routeMatch, Call call) {

@@ -10,6 +10,7 @@ import io.doudou.fault.Problems;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.System.Logger.Level;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -30,6 +31,9 @@ public final class XmlWriter extends JsonWriter {
 
     /** How the next value is written. */
     private XmlForm form;
+
+    /** Whether a text or the key of a map had a character that XML forbids. */
+    private boolean isAltered;
 
     /**
      * An object or a list whose end has not been written.
@@ -55,6 +59,14 @@ public final class XmlWriter extends JsonWriter {
         boolean isList = value instanceof Iterable;
         var out = new XmlWriter(isList ? new XmlForm("list", name, false) : XmlForm.of(name));
         codec.write(out, value);
+        if (out.isAltered) {
+            System.getLogger(XmlWriter.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "the XML of {0} differs from its value, because XML forbids characters"
+                                    + " of a text or a key: ask for JSON, or refuse such values",
+                            name);
+        }
         return out.out.toString().getBytes(StandardCharsets.UTF_8);
     }
 
@@ -114,6 +126,7 @@ public final class XmlWriter extends JsonWriter {
     @Override
     public void name(String name) {
         form = XmlForm.of(name);
+        isAltered |= !form.name().equals(name);
     }
 
     @Override
@@ -143,7 +156,7 @@ public final class XmlWriter extends JsonWriter {
     }
 
     /** Characters that XML forbids, and unpaired surrogates, become U+FFFD. */
-    private static String escaped(String text) {
+    private String escaped(String text) {
         var escaped = new StringBuilder(text.length());
         text.codePoints()
                 .forEach(
@@ -155,7 +168,10 @@ public final class XmlWriter extends JsonWriter {
                                 case '"' -> escaped.append("&quot;");
                                 case '\t', '\n', '\r' ->
                                         escaped.append("&#").append(each).append(';');
-                                default -> escaped.appendCodePoint(isInXml(each) ? each : 0xFFFD);
+                                default -> {
+                                    isAltered |= !isInXml(each);
+                                    escaped.appendCodePoint(isInXml(each) ? each : 0xFFFD);
+                                }
                             }
                         });
         return escaped.toString();

@@ -20,6 +20,10 @@ public final class HeaderNames {
     public static final String ORIGIN = "Origin";
     public static final String TRACE_PARENT = "traceparent";
     public static final String TRACE_STATE = "tracestate";
+
+    /** The status of a method's {@code Reply} or {@code Created}, in the response of an RPC. */
+    public static final String REPLY_STATUS = "Doudou-Status";
+
     public static final String TRANSFER_ENCODING = "Transfer-Encoding";
     public static final String REQUEST_ID = "X-Request-ID";
 

@@ -36,10 +36,24 @@ public final class StartScript {
                 java=%s
                 # Without a locale, Java reads variables and file names, and prints, in ASCII.
                 case $(locale charmap 2>/dev/null) in ANSI_X3.4-1968 | '') export LC_ALL=C.UTF-8 ;; esac
-                exec "$java" %s $JAVA_OPTS %s "$@"
+                %sexec "$java" %s $JAVA_OPTS %s "$@"
                 """
-                        .formatted(service.name(), java, flags, program);
+                        .formatted(service.name(), java, cacheCheck(), flags, program);
         return write("bin/" + service.name(), text, "rwxr-xr-x");
+    }
+
+    /** The JVM would run the cached classes of a jar that was replaced. */
+    private String cacheCheck() {
+        if (!Files.exists(service.cacheFile())) {
+            return "";
+        }
+        return """
+        if [ "$(cksum "$here"/lib/*.jar | cut -d ' ' -f 1 | sort -n | cksum | cut -d ' ' -f 1)" != %s ]; then
+            echo "the jars in $here/lib have changed, so the start is slower, without its cache: pack the service again" >&2
+            JAVA_OPTS="-XX:AOTMode=off $JAVA_OPTS"
+        fi
+        """
+                .formatted(Cksum.ofJars(service.libraries()));
     }
 
     /** Script lines that find Java, and exit if it is older than 25 with a clear message. */

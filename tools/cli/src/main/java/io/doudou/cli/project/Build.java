@@ -128,7 +128,17 @@ public final class Build {
                 Module.files(module.classes(), ".class").stream()
                         .map(file -> Project.relativePath(module.classes(), file))
                         .toList();
-        return (Release.CURRENT.id() + " " + classes.hashCode()).getBytes(StandardCharsets.UTF_8);
+        return (Release.CURRENT.id() + " " + classes.hashCode() + sourcesOf(module))
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Differs also after a file was overwritten with an older time, as by {@code cp -p}. */
+    private static String sourcesOf(Module module) {
+        var versions =
+                Module.files(module.folder().resolve("src/main"), "").stream()
+                        .map(file -> modified(file) + " " + file.toFile().length())
+                        .toList();
+        return " " + versions.hashCode();
     }
 
     /** The POMs above a module choose its release of Doudou and the options of the compiler. */
@@ -172,6 +182,7 @@ public final class Build {
 
     /** Removes the stamp, so that a build that fails or is killed is repeated. */
     static void begin(Module module) {
+        recompileOlderSources(module);
         invalidate(module);
         ModuleContract.recompileIfChanged(module);
         try {
@@ -179,6 +190,19 @@ public final class Build {
             CopiedResources.removeOutdated(module);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
+        }
+    }
+
+    /** Maven notices only sources that are newer than their classes. */
+    private static void recompileOlderSources(Module module) {
+        try {
+            if (Files.exists(module.stamp())
+                    && isOlder(module.folder().resolve("src/main"), modified(module.stamp()))
+                    && !Files.readString(module.stamp()).endsWith(sourcesOf(module))) {
+                MavenState.invalidate(module);
+            }
+        } catch (IOException unknown) {
+            MavenState.invalidate(module);
         }
     }
 

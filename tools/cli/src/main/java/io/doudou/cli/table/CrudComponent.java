@@ -35,6 +35,10 @@ record CrudComponent(Table.Part part, VariableElement field) {
                         + "|(api|access|activation|auth|private|reset|session|signing)_key"
                         + "|(backup|recovery|reset|verification)_codes?)(_.*)?");
 
+    private static final Pattern PASSWORD =
+            Pattern.compile(
+                    "(.*(password|passwd|passphrase)|(.*_)?(pass|pwd|pw))(_?(hash|hashed|digest))?");
+
     private static final Pattern DEFAULT = Pattern.compile("(?i)\\bdefault\\b(?!\\s*null\\b)");
     private static final Pattern QUOTED = Pattern.compile("'[^']*'|\"[^\"]*\"|`[^`]*`");
 
@@ -76,6 +80,16 @@ record CrudComponent(Table.Part part, VariableElement field) {
                 && (field.getAnnotationMirrors().stream()
                                 .anyMatch(each -> isNamed(each, "JsonIgnore"))
                         || columns().stream().anyMatch(CrudComponent::isSecret));
+    }
+
+    /** Whether callers send a password, of which only a hash may be stored. */
+    boolean isPassword() {
+        return part instanceof Table.Column column
+                && isSecret()
+                && input() != Input.NONE
+                && type().is(ScalarKind.STRING)
+                && Stream.of(column.name().toLowerCase(Locale.ROOT), Cases.toSnake(name()))
+                        .anyMatch(PASSWORD.asMatchPredicate());
     }
 
     static boolean isNamed(AnnotationMirror annotation, String simpleName) {
@@ -183,7 +197,7 @@ record CrudComponent(Table.Part part, VariableElement field) {
         if (is(Trait.NOT_INSERTED) || is(Trait.VERSION)) {
             return placeholder();
         }
-        return isChecked() ? required(input) : sentOr(input, placeholder());
+        return isChecked() ? stored(required(input)) : sentOr(input, placeholder());
     }
 
     /** The expression for its value in a changed row. */
@@ -198,9 +212,28 @@ record CrudComponent(Table.Part part, VariableElement field) {
         return switch (input()) {
             case NONE -> other;
             case PLAIN -> of(input);
-            case OPTIONAL -> "%s ? %s : %s".formatted(isMissing(input), other, of(input));
-            case CHANGE -> "%s.orElse(%s)".formatted(of(input), other);
+            case OPTIONAL -> "%s ? %s : %s".formatted(isMissing(input), other, stored(of(input)));
+            case CHANGE ->
+                    isPassword()
+                            ? "%s ? %s : %s"
+                                    .formatted(
+                                            isMissing(input), other, stored(of(input) + ".get()"))
+                            : "%s.orElse(%s)".formatted(of(input), other);
         };
+    }
+
+    /** The expression for what is stored of a value that was sent. */
+    private String stored(String sent) {
+        if (!isPassword()) {
+            return sent;
+        }
+        if (columns().getFirst().use().type() instanceof Type.OptionalOf) {
+            return sent + ".map(this.passwordHasher)";
+        }
+        return (is(Trait.NULLABLE) ? sent + " == null ? null : " : "")
+                + "this.passwordHasher.apply("
+                + sent
+                + ")";
     }
 
     private String required(String input) {

@@ -97,6 +97,11 @@ public final class CrudText {
         return those(CrudComponent::isSecret).map(CrudComponent::name).toList();
     }
 
+    /** The names of the components that the service stores only as hashes. */
+    public List<String> passwords() {
+        return those(CrudComponent::isPassword).map(CrudComponent::name).toList();
+    }
+
     /** Whether the key has types that fit into a path. */
     public boolean hasSimpleKey() {
         return !key().isEmpty()
@@ -122,6 +127,7 @@ public final class CrudText {
         var words = words();
         words.put("inputRules", records.inputRules());
         words.put("inputComponents", records.input());
+        words.put("inputBody", secrets().isEmpty() ? "" : hidingToString());
         words.put("outputComponents", records.output());
         return source.file(
                 filled(
@@ -133,7 +139,7 @@ public final class CrudText {
                             /**
                              * The values that a caller sends for one %one%.%inputRules%
                              */
-                            record %Input%(%inputComponents%) {}
+                            record %Input%(%inputComponents%) {%inputBody%}
 
                             /** One %one% as callers see it. */
                             record %Output%(%outputComponents%) {}
@@ -169,10 +175,25 @@ public final class CrudText {
                         words));
     }
 
+    private String hidingToString() {
+        var method =
+                """
+                /** Keeps secrets out of logs. */
+                @Override
+                public String toString() {
+                    return "%s[***]";
+                }
+                """
+                        .formatted(input());
+        return "\n\n" + method.indent(8) + "    ";
+    }
+
     /** The class that implements it. */
     public String implementation() {
         var words = words();
         words.putAll(mappings());
+        words.put("constructors", filled(constructors(), words));
+        words.put("static", passwords().isEmpty() ? "static " : "");
         var template =
                 """
                 /** Keeps %many% in a table. */
@@ -187,12 +208,7 @@ public final class CrudText {
 
                     private final %{io.doudou.data.Database} %database%;
                     private final %type%Dao %dao%;
-
-                    public %service%Impl(%{io.doudou.data.Database} %database%) {
-                        this.%database% = %database%;
-                        this.%dao% = %type%Dao.of(%database%);
-                    }
-
+                %constructors%
                     @Override
                     public %{io.doudou.data.PageOf}<%Output%> page%Types%(%pageParameters%) {
                         return %dao%.page(
@@ -228,7 +244,7 @@ public final class CrudText {
                         %dao%.delete(%key%);
                     }
 
-                    private static %type% changed(%type% row, %Input% input) {
+                    private %static%%type% changed(%type% row, %Input% input) {
                         return new %type%(%changed%);
                     }
 
@@ -253,6 +269,37 @@ public final class CrudText {
         boolean checks = components.stream().anyMatch(CrudComponent::isChecked);
         return new NewSource(elements, packageName)
                 .file(filled(template + (checks ? required : "") + "}\n", words));
+    }
+
+    /** Hashing needs a library that the project may lack, so its absence refuses passwords. */
+    private String constructors() {
+        if (passwords().isEmpty()) {
+            return """
+
+                public %service%Impl(%{io.doudou.data.Database} %database%) {
+                    this.%database% = %database%;
+                    this.%dao% = %type%Dao.of(%database%);
+                }
+            """;
+        }
+        return """
+            private final %{java.util.function.UnaryOperator}<String> passwordHasher;
+
+            /** A service that refuses to store passwords. */
+            public %service%Impl(%{io.doudou.data.Database} %database%) {
+                this(%database%, _ -> {
+                    throw new IllegalStateException(
+                            "a password must be hashed: pass Passwords.of(app)::hash to %service%Impl");
+                });
+            }
+
+            /** A service that stores hashes, such as those of {@code Passwords.of(app)::hash}. */
+            public %service%Impl(%{io.doudou.data.Database} %database%, %{java.util.function.UnaryOperator}<String> passwordHasher) {
+                this.%database% = %database%;
+                this.%dao% = %type%Dao.of(%database%);
+                this.passwordHasher = passwordHasher;
+            }
+        """;
     }
 
     /** The code that converts between the table's record and those of the service. */

@@ -98,7 +98,7 @@ final class Changes implements AutoCloseable {
     private static boolean isWatched(Path file) {
         var name = String.valueOf(file.getFileName());
         var isTemporary = name.startsWith(".") || name.endsWith("~") || name.endsWith(".tmp");
-        var source = name.endsWith(".java");
+        var source = Stream.of(".java", ".kt", ".proto").anyMatch(name::endsWith);
         var resource = file.toString().replace('\\', '/').contains("/src/main/resources/");
         return !isTemporary && (source || resource) && !Files.isDirectory(file);
     }

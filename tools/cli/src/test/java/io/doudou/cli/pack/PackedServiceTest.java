@@ -58,6 +58,23 @@ class PackedServiceTest {
     }
 
     @Test
+    void theCacheIsNotUsedAfterAJarWasReplaced() throws Exception {
+        Files.createDirectories(service.cache());
+        Files.createFile(service.cacheFile());
+        Files.writeString(
+                Files.createDirectories(service.libraries()).resolve("a.jar"), "ä".repeat(300));
+        var jar = Files.writeString(service.libraries().resolve("b.jar"), "old");
+        var script = new StartScript(service).write().toString();
+        assertThat(run(script)).doesNotContain("-XX:AOTMode=off");
+
+        Files.writeString(jar, "new");
+
+        assertThat(run(script))
+                .contains("-XX:AOTMode=off")
+                .anyMatch(line -> line.contains("have changed"));
+    }
+
+    @Test
     void aMachineWithAnOlderJavaIsToldSo() throws Exception {
         var home = folder.resolve("jdk");
         Files.move(service.runtime(), home);

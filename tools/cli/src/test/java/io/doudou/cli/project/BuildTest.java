@@ -63,6 +63,25 @@ class BuildTest {
     }
 
     @Test
+    void aFileThatIsOverwrittenWithAnOlderTimeIsNoticed() throws IOException {
+        Files.writeString(folder.resolve("pom.xml"), "<project />");
+        var file = folder.resolve("src/main/resources/greeting.txt");
+        FileTree.write(file, "hello");
+        var project = Project.at(folder);
+        backdate();
+
+        try (var javac = new Javac()) {
+            var build = new Build(project, Map.of(), javac);
+            build.update();
+            assertThat(Build.isCurrent(project)).isTrue();
+            Files.setLastModifiedTime(Files.writeString(file, "hallo"), FileTime.fromMillis(2000));
+            build.update();
+        }
+
+        assertThat(folder.resolve("target/classes/greeting.txt")).hasContent("hallo");
+    }
+
+    @Test
     void aModuleWhoseFirstCompilationFailedIsFoundOnceItCompiles() throws IOException {
         var modules = "<modules><module>api</module><module>service</module></modules>";
         Files.writeString(folder.resolve("pom.xml"), "<project>" + modules + "</project>");

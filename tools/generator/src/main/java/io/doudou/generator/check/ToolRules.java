@@ -75,7 +75,6 @@ final class ToolRules {
     }
 
     private void checkArguments(Method method) {
-        method.parameters().forEach(parameter -> checkDefaults(method, parameter));
         var arguments = new HashSet<String>();
         for (var leaf : method.leaves().filter(Parameter::isToolArgument).toList()) {
             if (leaf.hints().isFlattened() || !leaf.hints().separator().isEmpty()) {
@@ -92,22 +91,6 @@ final class ToolRules {
                                         + leaf.wireName()
                                         + ": rename one"));
             }
-        }
-    }
-
-    /** A route takes an optional record for absent if only components with defaults are sent. */
-    private void checkDefaults(Method method, Parameter parameter) {
-        var withDefault =
-                parameter.leaves().filter(leaf -> leaf.hints().defaultValue().isPresent()).toList();
-        if (parameter.use().nullable()
-                && !withDefault.isEmpty()
-                && withDefault.size() < parameter.leaves().count()) {
-            add(
-                    method,
-                    "the argument %s would be ignored when it is the only one of the optional record %s: make that record required, or remove @Default"
-                            .formatted(withDefault.getFirst().wireName(), parameter.name()));
-        } else {
-            parameter.components().forEach(component -> checkDefaults(method, component));
         }
     }
 

@@ -9,15 +9,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.util.ElementFilter;
 
 /** Reads and checks the {@link ForeignRules} of records. */
 final class ForeignReader {
@@ -58,6 +62,7 @@ final class ForeignReader {
                     site, "@NullIfSet needs a Remainder as the last component of " + name(record));
         }
         components.forEach(each -> checkNullable(each, rules, site));
+        checkToString(record, site);
         return rules;
     }
 
@@ -84,6 +89,29 @@ final class ForeignReader {
                 .filter(each -> context.annotations().value(each, "member").equals(member))
                 .flatMap(each -> texts(each, "value").stream())
                 .toList();
+    }
+
+    private void checkToString(TypeElement record, Site site) {
+        var secrets = names(record, each -> context.annotations().has(each, WRITE_ONLY));
+        if (!secrets.isEmpty()
+                && ElementFilter.methodsIn(record.getEnclosedElements()).stream()
+                        .noneMatch(ForeignReader::isOwnToString)) {
+            context.problems()
+                    .warn(
+                            site,
+                            "toString() of %s shows %s despite @WriteOnly, so a log may get the value: write a toString() with @Override that leaves it out"
+                                    .formatted(
+                                            name(record),
+                                            String.join(", ", new TreeSet<>(secrets))));
+        }
+    }
+
+    /** The implicit method is final and has no annotation; compilers do not mark it otherwise. */
+    private static boolean isOwnToString(ExecutableElement method) {
+        return name(method).equals("toString")
+                && method.getParameters().isEmpty()
+                && (!method.getModifiers().contains(Modifier.FINAL)
+                        || !method.getAnnotationMirrors().isEmpty());
     }
 
     private void checkNullable(Component component, ForeignRules rules, Site site) {

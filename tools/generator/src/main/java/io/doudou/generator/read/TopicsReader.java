@@ -1,5 +1,6 @@
 package io.doudou.generator.read;
 
+import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.InterfaceSettings;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Options;
@@ -7,10 +8,12 @@ import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Topics;
 import io.doudou.generator.model.Type;
+import io.doudou.release.StricterRule;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 import javax.lang.model.element.ElementKind;
@@ -62,7 +65,19 @@ public final class TopicsReader extends ModelReader {
                         reading.options(),
                         InterfaceSettings.NONE,
                         site.origin());
+        contract.declarations(Declaration.RecordType.class)
+                .forEach(each -> checkWriteOnly(each, site));
         return new Topics(contract, topics);
+    }
+
+    private void checkWriteOnly(Declaration.RecordType record, Site site) {
+        for (var name : new TreeSet<>(record.foreign().writeOnly())) {
+            reading.report(
+                    StricterRule.WRITE_ONLY_IN_EVENTS,
+                    site,
+                    "%s.%s is write-only, but the broker and every subscriber would get it: publish a record without it"
+                            .formatted(record.javaName().simpleName(), name));
+        }
     }
 
     private static Set<String> memberTypes(TypeElement type) {

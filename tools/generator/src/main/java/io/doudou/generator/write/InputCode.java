@@ -58,6 +58,7 @@ final class InputCode {
         method.parameters()
                 .forEach(parameter -> code.add(read(parameter, parameter.name(), false)));
         code.add(unknownParameterChecks(method)).addStatement("input.throwIfInvalid()");
+        code.add(MergePatchCode.of(service, method));
         method.parameters().forEach(parameter -> code.add(construct(parameter)));
         var invariants = CodeBlock.builder();
         method.parameters().forEach(parameter -> invariants.add(invariantChecks(parameter)));
@@ -135,19 +136,23 @@ final class InputCode {
         if (isOptional) {
             var local = allocator.newName(name + "Given");
             locals.put(parameter, local);
-            var given =
-                    parameter
-                            .leaves()
-                            .filter(leaf -> leaf.hints().defaultValue().isEmpty())
-                            .map(this::isGiven)
-                            .collect(CodeBlock.joining(" || "));
-            code.addStatement("boolean $L = $L", local, given.isEmpty() ? "true" : given);
+            var given = parameter.leaves().map(this::isGiven).collect(CodeBlock.joining(" || "));
+            boolean hasOnlyDefaults =
+                    parameter.leaves().allMatch(leaf -> leaf.hints().defaultValue().isPresent());
+            code.addStatement("boolean $L = $L", local, hasOnlyDefaults ? "true" : given);
             parameter.components().forEach(each -> code.add(requiredChecks(each, local)));
         }
         return code.build();
     }
 
     private CodeBlock isGiven(Parameter leaf) {
+        if (leaf.hints().defaultValue().isPresent()) {
+            return CodeBlock.of(
+                    "input.$L($S).isGiven($L)",
+                    leaf.place().name().toLowerCase(Locale.ROOT),
+                    leaf.wireName(),
+                    flat.scalar(leaf.use()));
+        }
         return CodeBlock.of(
                 FlatValues.isMany(leaf.use()) ? "!$L.isEmpty()" : "$L != null", locals.get(leaf));
     }
