@@ -21,6 +21,7 @@ updates:
       - /dev/eslint
       - /dev/mcp-clients
       - /dev/oidc-provider
+      - /dev/express-node
       - /verification/interop/nestjs
     schedule:
       interval: monthly

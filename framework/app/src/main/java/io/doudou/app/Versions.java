@@ -95,7 +95,7 @@ final class Versions {
                         first.path(),
                         first.consumes(),
                         first.produces(),
-                        new VersionSelector(key.header(), Map.copyOf(byVersion), first, hasPublic));
+                        new VersionSelector(key.header(), Map.copyOf(byVersion), first));
         var statuses = byVersion.values().stream().map(Route::invalidStatus).distinct().toList();
         merged = statuses.size() == 1 ? merged.refusing(first.invalidStatus()) : merged;
         merged = hasPublic ? merged.asPublic() : merged;
@@ -115,8 +115,7 @@ final class Versions {
     }
 
     /** Calls the version that the request names, or else the first one. */
-    private record VersionSelector(
-            String header, Map<String, Route> versions, Route first, boolean hasPublic)
+    private record VersionSelector(String header, Map<String, Route> versions, Route first)
             implements Handler {
 
         @Override
@@ -152,7 +151,7 @@ final class Versions {
 
         /** Through a gateway, only the public versions exist. */
         private boolean isVisible(Route route, FieldList headers) {
-            return ForwardedMark.admits(headers, route, hasPublic);
+            return ForwardedMark.admits(headers, route);
         }
 
         private List<String> versionNames(FieldList headers) {

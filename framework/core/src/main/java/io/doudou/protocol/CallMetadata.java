@@ -18,7 +18,7 @@ import java.util.stream.IntStream;
 @Spi
 public final class CallMetadata {
 
-    /** Connection and content headers, which are not metadata. */
+    /** Connection, proxy and content headers, which are not metadata. */
     private static final String[] RESERVED_HEADERS = {
         "Accept",
         "Accept-Encoding",
@@ -27,8 +27,8 @@ public final class CallMetadata {
         "Content-Encoding",
         "Content-Length",
         "Content-Type",
-        "Doudou-Trace",
         "Expect",
+        "Forwarded",
         "Host",
         "Keep-Alive",
         "TE",
@@ -39,14 +39,25 @@ public final class CallMetadata {
         "Transfer-Encoding",
         "Upgrade",
         "User-Agent",
+        "Via",
         "X-Content-Type",
+        "X-Forwarded-For",
+        "X-Forwarded-Host",
+        "X-Forwarded-Port",
+        "X-Forwarded-Prefix",
+        "X-Forwarded-Proto",
         "X-Request-ID",
         "X-Request-Timeout"
     };
 
-    private static final String[] PROTOCOL_PREFIXES = {"Micro-", "X-Micro-", "Grpc-"};
+    private static final String[] PROTOCOL_PREFIXES = {
+        "Micro-", "X-Micro-", "Grpc-", "Doudou-Gateway", "Doudou-Filtered", "Doudou-Trace"
+    };
 
-    private static final int CHARS_MAX = 17;
+    private static final int CHARS_MAX = 18;
+
+    /** Marks a request that a gateway has forwarded. */
+    private static final String FORWARDED = "Doudou-Gateway";
 
     /** The same headers by length, because every header of every call is looked up. */
     private static final String[][] BY_LENGTH =
@@ -81,9 +92,13 @@ public final class CallMetadata {
 
     /**
      * Returns the metadata headers except credentials, with lower-case names and values decoded as
-     * UTF-8.
+     * UTF-8. A request from a gateway has none: its headers are those of an outside caller, and the
+     * gateway sends its own metadata in {@code baggage}.
      */
     public static Map<String, String> of(HeaderList headers) {
+        if (headers.get(FORWARDED) != null) {
+            return Map.of();
+        }
         Map<String, String> metadata = Map.of();
         for (int i = 0; i < headers.count(); i++) {
             if (isMetadata(headers.name(i)) && !CallScope.isCredential(headers.name(i))) {

@@ -91,6 +91,7 @@ final class Assembly extends GatewayFeature {
                         settings,
                         parts.registry(),
                         parts.engine(),
+                        parts.own(),
                         parts.server().dispatcher()::hasRoute,
                         new Random(),
                         parts.ticker());

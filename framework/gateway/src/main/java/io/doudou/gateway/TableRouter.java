@@ -110,7 +110,8 @@ final class TableRouter implements Router {
                         to.strippedPrefix(),
                         to.idempotent(),
                         to.mark(),
-                        to.keepsHost()));
+                        to.keepsHost(),
+                        to.mount()));
     }
 
     private Entry entry(Key key) {
@@ -125,11 +126,16 @@ final class TableRouter implements Router {
     }
 
     private Entry create(Key key) {
-        return Entry.forwarding(
-                key.name(),
-                key.method(),
-                key.pattern(),
-                Optional.of(login.access(key.rule())),
-                login.filter(key.service(), key.hasFixedAddress()));
+        var entry =
+                Entry.forwarding(
+                        key.name(),
+                        key.method(),
+                        key.pattern(),
+                        Optional.of(login.access(key.rule())),
+                        login.filter(key.service(), key.hasFixedAddress()));
+        return routes.limits()
+                .timeout(key.method(), key.pattern())
+                .map(entry::within)
+                .orElse(entry);
     }
 }

@@ -18,6 +18,7 @@ import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.http.server.RawClient;
+import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -225,6 +226,27 @@ class ClosedByDefaultTest {
         assertThat(CLUSTER.get(closed, "/shelf", "Doudou-Gateway", "public").statusCode())
                 .isEqualTo(404);
         assertThat(CLUSTER.get(closed, "/shelf", "Doudou-Gateway", "prefix").statusCode())
-                .isEqualTo(200);
+                .as("the mark of a gateway before 0.3.0")
+                .isEqualTo(404);
+    }
+
+    @Test
+    void belowAPrefixOnlyTheWordAllPublishesOtherMethods() throws Exception {
+        var closed = CLUSTER.alone(Map.of()).serve(versioned("1")).start();
+        var plain =
+                Gateway.on(CLUSTER.alone(Map.of("GDD_GATEWAY_PREFIXES", "/a=" + closed.address())))
+                        .start();
+        CLUSTER.await(plain, "/a/none", 404);
+        try (var log = new LogLines("io.doudou.http.dispatch.Dispatcher")) {
+            assertThat(CLUSTER.get(plain, "/a/shelf", "Doudou-Gateway-All", "true").statusCode())
+                    .isEqualTo(404);
+            assertThat(log.with("add @Public")).hasSize(1);
+        }
+
+        var prefixes = "/a=%s all, /b=%s all".formatted(closed.address(), node.address());
+        var open = Gateway.on(CLUSTER.alone(Map.of("GDD_GATEWAY_PREFIXES", prefixes))).start();
+        CLUSTER.await(open, "/a/shelf", 200);
+        assertThat(CLUSTER.get(open, "/b/users/secret").statusCode()).isEqualTo(200);
+        assertThat(CLUSTER.get(open, "/b/go-doudou/config.json").statusCode()).isEqualTo(404);
     }
 }

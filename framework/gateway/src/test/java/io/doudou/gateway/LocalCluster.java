@@ -4,6 +4,7 @@ import static io.doudou.testkit.Eventually.eventually;
 
 import io.doudou.app.Application;
 import io.doudou.option.Settings;
+import io.doudou.registry.Registry;
 import io.doudou.testkit.FreePort;
 
 import java.io.IOException;
@@ -51,6 +52,16 @@ final class LocalCluster implements AutoCloseable {
                 Application.onFreePort(Settings.load(new String[0], all, Path.of("no-folder")));
         members.push(member);
         return member;
+    }
+
+    /** A program that calls a service at a server, in the protocol of a scheme. */
+    Application caller(String service, String scheme, Application server) {
+        return alone(
+                Map.of(
+                        Registry.addressKey(service),
+                        server.address().replace("http:", scheme + ":"),
+                        "GDD_CLIENT_TIMEOUT",
+                        "1m"));
     }
 
     /** Waits until a gateway responds to a GET with this status. */

@@ -1,9 +1,12 @@
 package io.doudou.gateway;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.doudou.app.Application;
+import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -22,7 +25,9 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** The folder of static files, as a browser sees it through a gateway. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -172,6 +177,54 @@ class StaticFilesTest {
 
         assertThat(header(cluster.get(gateway, "/" + name), "Cache-Control"))
                 .isEqualTo(isKept ? "max-age=31536000, immutable" : "no-cache");
+    }
+
+    @Test
+    void aHashWithoutDigitsCountsInAFolderOfHashes() throws Exception {
+        var kept =
+                List.of(
+                        "built/index-DiWrgTda.css",
+                        "built/index-CQpKz_Rt.js",
+                        "built/page-B-xQWERT.js");
+        var asked =
+                List.of(
+                        "built/app-Settings.js",
+                        "built/my-calendar.js",
+                        "own/app.js",
+                        "own/app-HTMLView.js",
+                        "own/app-JSONView.js");
+        var all = Stream.concat(kept.stream(), asked.stream()).toList();
+        for (var name : all) {
+            write(name, "");
+        }
+
+        for (var name : all) {
+            assertThat(header(cluster.get(gateway, "/" + name), "Cache-Control"))
+                    .as(name)
+                    .endsWith(kept.contains(name) ? "immutable" : "no-cache");
+        }
+    }
+
+    @Test
+    void aFilterMayChooseAnotherFile() throws Exception {
+        write("en/about.txt", "about");
+        var other =
+                Gateway.on(cluster.alone(Map.of("GDD_GATEWAY_STATIC", "" + folder)))
+                        .filter(
+                                (it, next) ->
+                                        next.handle(
+                                                new Request(
+                                                        it.method(),
+                                                        "/en" + it.path(),
+                                                        "",
+                                                        Map.of(),
+                                                        it.headers(),
+                                                        it.body(),
+                                                        it.remoteAddress(),
+                                                        it.scheme())))
+                        .start();
+
+        eventually(() -> cluster.get(other, "/about.txt").body().equals("about"));
     }
 
     @Test

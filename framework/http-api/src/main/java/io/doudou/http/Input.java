@@ -131,7 +131,7 @@ public final class Input {
 
     /** Values of a header. A required {@code Authorization} header that is missing causes a 401. */
     public Values header(String name) {
-        if (request.arguments() != null) {
+        if (request.arguments() != null && !CheckedFilter.hasChanged(request, name)) {
             return argument(request.arguments(), name);
         }
         var values = request.headers().all(name);
@@ -141,10 +141,11 @@ public final class Input {
 
     /** The value of a cookie; the first, most specific one if repeated (RFC 6265, 5.4). */
     public Values cookie(String name) {
-        if (request.arguments() != null) {
+        var values = Cookies.all(request.headers(), name);
+        if (request.arguments() != null
+                && (values.isEmpty() || !CheckedFilter.hasChanged(request, HeaderNames.COOKIE))) {
             return argument(request.arguments(), name);
         }
-        var values = Cookies.all(request.headers(), name);
         return new Values(name, values.subList(0, Math.min(1, values.size())), problems);
     }
 

@@ -1,6 +1,7 @@
 package io.doudou.http;
 
 import io.doudou.api.Api;
+import io.doudou.http.text.HeaderSyntax;
 
 import org.jspecify.annotations.Nullable;
 
@@ -134,6 +135,53 @@ public record Request(
         return headers instanceof FieldList received
                 ? Optional.ofNullable(received.certificate())
                 : Optional.empty();
+    }
+
+    /**
+     * Returns a copy in which a header has only this value.
+     *
+     * @throws IllegalArgumentException when the name is no token, or the value has a control
+     *     character
+     */
+    public Request with(String header, String value) {
+        HeaderSyntax.checkName(header);
+        HeaderSyntax.checkValue(header, value);
+        var more = FieldList.of(headers).copy();
+        more.set(header, value);
+        return copy(query, more);
+    }
+
+    /** Returns a copy without one header. */
+    public Request without(String header) {
+        var fewer = FieldList.of(headers).copy();
+        fewer.remove(header);
+        return copy(query, fewer);
+    }
+
+    /**
+     * Returns a copy with another query.
+     *
+     * @param other encoded, without the question mark
+     */
+    public Request withQuery(String other) {
+        return copy(other, headers);
+    }
+
+    private Request copy(String otherQuery, Headers otherHeaders) {
+        return new Request(
+                method,
+                path,
+                otherQuery,
+                pathVariables,
+                otherHeaders,
+                body,
+                remoteAddress,
+                scheme,
+                protocol,
+                arguments,
+                answerEncoding,
+                prefix,
+                root);
     }
 
     /** Returns a copy with another body. */

@@ -76,7 +76,13 @@ public final class Routes {
     /** Returns a copy with this filter around each route. */
     public Routes filtered(Filter filter) {
         var filtered =
-                list.stream().map(route -> route.with(filter.around(route.handler()))).toList();
+                list.stream()
+                        .map(
+                                route ->
+                                        route.with(
+                                                CheckedFilter.of(filter, route)
+                                                        .around(route.handler())))
+                        .toList();
         return new Routes(service, contract, filtered, resources, shapes, errors, version);
     }
 

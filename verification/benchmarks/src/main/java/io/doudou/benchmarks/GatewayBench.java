@@ -90,7 +90,7 @@ record GatewayBench(Plan plan, LoadGenerator generator, Report report) {
                         "GDD_HOST",
                         "127.0.0.1",
                         "GDD_GATEWAY_PREFIXES",
-                        "/user=http://" + upstream + " keep");
+                        "/user=http://" + upstream + " keep all");
         return ServerProcess.start("front-door", jvm, settings, BenchRequest.getUser());
     }
 

@@ -5,18 +5,26 @@ import io.doudou.codec.layout.Layout;
 import io.doudou.fault.Fault;
 import io.doudou.http.text.AddressRanges;
 import io.doudou.http.text.HeaderNames;
+import io.doudou.http.text.HeaderSyntax;
+import io.doudou.protocol.CallMetadata;
+
+import java.util.Map;
 
 /**
- * Removes the headers that clients may not send, before anything reads the request, so that router,
- * login, filters and service all see the same.
+ * Decides what of an outside request is believed, in every protocol. The rest is removed before
+ * anything reads the request, so that router, login, filters and service all see the same.
  *
  * @param trusted the proxies in front of the gateway
  */
 record ClientHeaders(AddressRanges trusted) {
 
-    /** Choose another method, protocol or path than the one that was routed. */
+    /**
+     * Set metadata, or choose another method, protocol or path than the one that was routed. A
+     * proxy passes them on from its clients, so trusting it changes nothing.
+     */
     private static final NameSet NEVER =
             new NameSet(
+                    "baggage",
                     "doudou-",
                     "micro-",
                     "proxy",
@@ -32,7 +40,6 @@ record ClientHeaders(AddressRanges trusted) {
     /** Say who calls, from where, and until when. */
     private static final NameSet OF_PROXIES =
             new NameSet(
-                    "baggage",
                     "cf-connecting-ip",
                     "client-ip",
                     "forwarded",
@@ -70,6 +77,24 @@ record ClientHeaders(AddressRanges trusted) {
     private boolean isBelieved(String name, String peer) {
         return trusted.contains(peer)
                 && name.chars().allMatch(c -> c == '-' || Character.isLetterOrDigit(c));
+    }
+
+    /**
+     * Replaces the headers of a gRPC call that are named like metadata of the gateway. Servers of
+     * other makes and of releases before 0.3.0 take every header for metadata.
+     */
+    static void overrule(HeaderList headers, Map<String, String> metadata) {
+        metadata.forEach(
+                (name, value) -> {
+                    if (CallMetadata.isMetadata(name) && HeaderSyntax.isToken(name)) {
+                        headers.remove(name);
+                        // Other values would make the call invalid; they are in the baggage.
+                        if (!name.endsWith("-bin")
+                                && value.chars().allMatch(c -> c >= ' ' && c <= '~')) {
+                            headers.add(name, value);
+                        }
+                    }
+                });
     }
 
     /**

@@ -2,6 +2,8 @@ package io.doudou.gateway.forward;
 
 import io.doudou.registry.Node;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 
 /**
@@ -13,6 +15,7 @@ import java.util.List;
  * @param idempotent whether it may be sent again after a node may have read it
  * @param mark tells the service that the request has come through a gateway
  * @param keepsHost whether the service gets the client's {@code Host}, and not its own address
+ * @param mount null for an announced route
  */
 public record Destination(
         String service,
@@ -21,4 +24,34 @@ public record Destination(
         String prefix,
         boolean idempotent,
         String mark,
-        boolean keepsHost) {}
+        boolean keepsHost,
+        @Nullable Mount mount) {
+
+    /** The destination of an announced route. */
+    public Destination(
+            String service,
+            List<Node> nodes,
+            String target,
+            String prefix,
+            boolean idempotent,
+            String mark,
+            boolean keepsHost) {
+        this(service, nodes, target, prefix, idempotent, mark, keepsHost, null);
+    }
+
+    /** The target with the query that the filters have left. */
+    String target(String query) {
+        var at = target.indexOf('?');
+        if (at < 0
+                ? query.isEmpty()
+                : target.length() - at - 1 == query.length() && target.endsWith(query)) {
+            return target;
+        }
+        var path = at < 0 ? target : target.substring(0, at);
+        return query.isEmpty() ? path : path + "?" + query;
+    }
+
+    boolean isSticky() {
+        return mount != null && mount.isSticky();
+    }
+}

@@ -9,7 +9,9 @@ import io.doudou.http.dispatch.Endpoint;
 
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * A route of one gateway, with the filters around it: login, rate limits, metrics and those of the
@@ -20,9 +22,11 @@ public final class Entry {
     private static final Optional<MediaType> ANY = Optional.of(MediaType.ANY);
 
     private final Route route;
+    private final OptionalLong timeoutNanos;
     private volatile @Nullable Endpoint endpoint;
 
-    private Entry(Route route) {
+    private Entry(Route route, OptionalLong timeoutNanos) {
+        this.timeoutNanos = timeoutNanos;
         this.route = route;
     }
 
@@ -37,12 +41,26 @@ public final class Entry {
             String name, String method, String pattern, Optional<Access> access, Filter innermost) {
         var route =
                 new Route(name, method, pattern, ANY, ANY, innermost.around(Forwarding::current));
-        return new Entry(access.map(route::allowing).orElse(route));
+        return new Entry(access.map(route::allowing).orElse(route), OptionalLong.empty());
     }
 
     /** A route whose own handler responds. */
     public static Entry local(Route route) {
-        return new Entry(route);
+        return new Entry(route, OptionalLong.empty());
+    }
+
+    /** Returns a copy whose service has this time to begin its response. */
+    public Entry within(Duration timeout) {
+        return new Entry(route, OptionalLong.of(timeout.toNanos()));
+    }
+
+    /** Empty if the limit of the server applies. */
+    OptionalLong timeoutNanos() {
+        return timeoutNanos;
+    }
+
+    Route route() {
+        return route;
     }
 
     /** The handler within its filters. */
@@ -51,7 +69,8 @@ public final class Entry {
         if (known == null) {
             known =
                     isForwarding
-                            ? dispatcher.relayingEndpoint(route)
+                            ? dispatcher.relayingEndpoint(
+                                    route, Forwarding::toFilters, timeoutNanos)
                             : dispatcher.endpointFor(route);
             endpoint = known;
         }

@@ -18,6 +18,7 @@ import io.doudou.registry.Registry;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
+import java.util.OptionalLong;
 
 /**
  * The data path of a gateway: takes the requests that the gateway's own routes leave, and passes
@@ -50,6 +51,7 @@ public final class Forwarder implements Fallback {
                 new Forwarding.Shared(
                         parts.clients().relays(nodes),
                         router,
+                        dispatcher.root(),
                         ServiceHeaders.create(),
                         handshake,
                         parts.server().budget(),
@@ -109,13 +111,21 @@ public final class Forwarder implements Fallback {
                             head,
                             kind,
                             new RouteTable.Found(
-                                    forwarding(head, kind, bodyBytes, forward), Map.of()));
+                                    forwarding(head, kind, bodyBytes, forward), Map.of()),
+                            forward.entry().timeoutNanos());
         };
     }
 
     private static Choice choice(Head head, Kind kind, RouteTable.Found found) {
+        return choice(head, kind, found, OptionalLong.empty());
+    }
+
+    private static Choice choice(
+            Head head, Kind kind, RouteTable.Found found, OptionalLong timeoutNanos) {
         return new Choice(
-                found, kind == Kind.GRPC ? new GrpcCall(found.endpoint(), head.headers()) : null);
+                found,
+                kind == Kind.GRPC ? new GrpcCall(found.endpoint(), head.headers()) : null,
+                timeoutNanos);
     }
 
     private Endpoint forwarding(Head head, Kind kind, long bodyBytes, Match.Forward forward) {
@@ -125,7 +135,7 @@ public final class Forwarder implements Fallback {
             shared.handshake().admit(head.headers(), bodyBytes);
         }
         var filtered = forward.entry().endpoint(dispatcher, true);
-        var forwarding = new Forwarding(shared, head, kind, forward.destination(), filtered);
+        var forwarding = new Forwarding(shared, head, kind, forward, filtered);
         return new Endpoint(
                 filtered.route(),
                 forwarding,

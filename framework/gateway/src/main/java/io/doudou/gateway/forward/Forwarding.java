@@ -8,6 +8,7 @@ import io.doudou.fault.Fault;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.http.Body;
+import io.doudou.http.CheckedFilter;
 import io.doudou.http.FieldList;
 import io.doudou.http.Handler;
 import io.doudou.http.Outgoing;
@@ -45,11 +46,13 @@ final class Forwarding implements Handler {
     /**
      * What all requests of a gateway share.
      *
+     * @param root the root path of the gateway's own routes
      * @param timeoutNanos how long a service may take to begin its response
      */
     record Shared(
             RelayClients clients,
             Router router,
+            String root,
             ServiceHeaders headers,
             SocketHandshake handshake,
             MemoryBudget budget,
@@ -65,20 +68,44 @@ final class Forwarding implements Handler {
     private final Shared shared;
     private final Head head;
     private final Kind kind;
-    private final Destination destination;
+    private final Match.Forward matched;
     private final Endpoint filtered;
+
+    // Null if the program has no filters.
+    private @Nullable FilterView view;
+
+    // The request after the changes of filters, and where it goes.
+    private Head routed;
+    private Destination destination;
+
     private @Nullable Relay relay;
     private BooleanSupplier hasLoginEnded = () -> false;
 
     /**
      * @param filtered the filters around {@link #current}
      */
-    Forwarding(Shared shared, Head head, Kind kind, Destination destination, Endpoint filtered) {
+    Forwarding(Shared shared, Head head, Kind kind, Match.Forward matched, Endpoint filtered) {
         this.shared = shared;
         this.head = head;
         this.kind = kind;
-        this.destination = destination;
+        this.matched = matched;
+        this.routed = head;
+        this.destination = matched.destination();
         this.filtered = filtered;
+    }
+
+    /** The filter before those of the program. */
+    static Response toFilters(Request request, Handler next) throws Exception {
+        var current = CURRENT.get();
+        var view =
+                FilterView.of(
+                        current.head,
+                        current.kind,
+                        current.filtered.route(),
+                        request,
+                        current.shared.root());
+        current.view = view;
+        return next.handle(view.shown());
     }
 
     /** The innermost handler: sends the request that the filters have let through. */
@@ -128,25 +155,67 @@ final class Forwarding implements Handler {
     }
 
     private Response send(Request request) {
+        if (view != null) {
+            follow(view.changed(request));
+        }
+        if (kind == Kind.HTTP && PrefixLinks.lacksSlash(routed, destination)) {
+            return PrefixLinks.redirectToSlash(request.prefix() + destination.prefix(), head);
+        }
+        var headers = shared.headers().of(request, kind, destination);
+        if (view != null) {
+            view.applyHeaders(request, headers);
+        }
+        return kind == Kind.WEBSOCKET ? connect(request, headers) : call(request, headers);
+    }
+
+    /**
+     * Routes the request again, because the rules of its prefix and versions apply to what is sent.
+     */
+    private void follow(@Nullable Head changed) {
+        routed = changed == null ? head : changed;
+        if ((changed == null ? matched : shared.router().match(changed))
+                        instanceof Match.Forward(var entry, var now)
+                && entry.route().path().equals(filtered.route().path())
+                && now.service().equals(destination.service())) {
+            destination = now;
+        } else {
+            throw CheckedFilter.otherRoute();
+        }
+    }
+
+    private Response connect(Request request, FieldList headers) {
+        hasLoginEnded = loginEnd(shared.ticker());
+        if (destination.mount() == null) {
+            shared.handshake().hideForeignOrigin(headers);
+        }
+        var response = call(request, headers.copy());
+        if (!SocketHandshake.isRefusedByOldNode(response)) {
+            return response;
+        }
+        headers.remove(HeaderNames.ORIGIN);
+        return call(request, headers);
+    }
+
+    private Response call(Request request, FieldList headers) {
         closeRelay();
         var sent = relay(request);
         relay = sent;
-        var headers = shared.headers().of(request, kind, destination);
-        if (kind == Kind.WEBSOCKET) {
-            hasLoginEnded = loginEnd(shared.ticker());
-            shared.handshake().hideOrigin(headers, destination.keepsHost());
-        }
         var outgoing =
                 new Outgoing(
                         filtered.route().name(),
-                        head.method(),
-                        destination.target(),
+                        routed.method(),
+                        destination.target(request.query()),
                         "",
                         headers,
                         Outgoing.Nothing.HERE,
                         destination.idempotent(),
                         Optional.empty());
-        var call = new RelayClients.Relayed(sent, destination.nodes(), this::presentNodes);
+        var call =
+                new RelayClients.Relayed(
+                        sent,
+                        destination.nodes(),
+                        this::presentNodes,
+                        destination.isSticky() ? request.remoteAddress() : null);
         var limit = limit(request.body() instanceof Body.Stream);
         try {
             var response =
@@ -155,6 +224,7 @@ final class Forwarding implements Handler {
             if (kind == Kind.GRPC) {
                 RequestEnd.of(request).judgeBy(() -> kind.fault(response));
             }
+            PrefixLinks.rewrite(response, request, destination);
             return ServiceResponses.of(response, head.method(), kind, sent.isSwitched());
         } catch (ServiceException failure) {
             throw forClient(failure, limit);
@@ -164,6 +234,8 @@ final class Forwarding implements Handler {
     private Relay relay(Request request) {
         var host =
                 destination.keepsHost()
+                                || (view != null
+                                        && CheckedFilter.hasChanged(request, HeaderNames.HOST))
                         ? FieldList.of(request.headers()).get(HeaderNames.HOST)
                         : null;
         var whole = request.body() instanceof Body.Bytes bytes ? bytes.content() : NOTHING;
@@ -186,7 +258,7 @@ final class Forwarding implements Handler {
     /** The nodes for a retry: the present ones, if the request would still go the same way. */
     private List<Node> presentNodes() {
         try {
-            return shared.router().match(head) instanceof Match.Forward(var _, var now)
+            return shared.router().match(routed) instanceof Match.Forward(var _, var now)
                             && !now.nodes().isEmpty()
                             && now.service().equals(destination.service())
                             && now.target().equals(destination.target())
@@ -204,14 +276,16 @@ final class Forwarding implements Handler {
         var deadline = CallScope.current().deadlineNanos();
         var left =
                 isStreamed || kind == Kind.GRPC || deadline.isEmpty()
-                        ? shared.timeoutNanos()
+                        ? matched.entry().timeoutNanos().orElse(shared.timeoutNanos())
                         : deadline.getAsLong() - now;
         var end = now + left - Math.min(left / 20, MARGIN_NANOS_MAX);
         // Only plain requests tell the service: a WebSocket has no end, and gRPC its own header.
         return new TimeLimit(
                 end,
                 false,
-                "no response within GDD_HTTP_REQUEST_TIMEOUT",
+                matched.entry().timeoutNanos().isPresent()
+                        ? "no response within GDD_GATEWAY_TIMEOUTS"
+                        : "no response within GDD_HTTP_REQUEST_TIMEOUT",
                 Failover.NONE,
                 kind != Kind.HTTP);
     }

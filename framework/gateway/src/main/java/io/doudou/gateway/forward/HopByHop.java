@@ -29,6 +29,10 @@ final class HopByHop {
 
     private HopByHop() {}
 
+    static boolean has(String name) {
+        return NAMES.has(name);
+    }
+
     /**
      * A copy with only the headers that are meant for the other end, and are not in {@code more}.
      */

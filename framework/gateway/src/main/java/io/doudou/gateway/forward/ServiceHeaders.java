@@ -6,6 +6,7 @@ import io.doudou.fault.Fault;
 import io.doudou.http.Body;
 import io.doudou.http.FieldList;
 import io.doudou.http.Request;
+import io.doudou.http.dispatch.ForwardedMark;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.http.wire.ScopeHeaders;
 
@@ -19,7 +20,6 @@ import java.util.Random;
 record ServiceHeaders(String via) {
 
     private static final String VIA = "Via";
-    private static final String MARK = "Doudou-Gateway";
 
     /** Other forms of what the gateway says itself; a trusted proxy may have sent them. */
     private static final NameSet REPLACED =
@@ -63,6 +63,9 @@ record ServiceHeaders(String via) {
     FieldList of(Request request, Kind kind, Destination destination) {
         var received = FieldList.of(request.headers());
         var headers = HopByHop.without(received, REPLACED);
+        if (kind == Kind.GRPC) {
+            ClientHeaders.overrule(headers, CallScope.current().metadata());
+        }
         ScopeHeaders.write(CallScope.current(), headers);
         headers.add("X-Forwarded-For", request.remoteAddress());
         headers.add("X-Forwarded-Proto", request.scheme());
@@ -76,7 +79,7 @@ record ServiceHeaders(String via) {
         }
         headers.add(VIA, via);
         if (!destination.mark().isEmpty()) {
-            headers.set(MARK, destination.mark());
+            ForwardedMark.write(destination.mark(), headers);
         }
         addOfProtocol(
                 headers,

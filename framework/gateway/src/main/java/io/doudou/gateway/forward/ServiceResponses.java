@@ -18,7 +18,7 @@ import java.util.OptionalLong;
 final class ServiceResponses {
 
     /** The gateway writes its own. */
-    private static final NameSet REPLACED = new NameSet("access-control-", "date");
+    private static final NameSet REPLACED = new NameSet("access-control-");
 
     private ServiceResponses() {}
 

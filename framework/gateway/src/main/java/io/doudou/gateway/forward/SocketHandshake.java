@@ -2,8 +2,11 @@ package io.doudou.gateway.forward;
 
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
+import io.doudou.http.Body;
+import io.doudou.http.Response;
 import io.doudou.http.text.CorsOrigins;
 import io.doudou.http.text.HeaderNames;
+import io.doudou.protocol.ProblemReader;
 
 import java.util.List;
 
@@ -40,13 +43,21 @@ record SocketHandshake(CorsOrigins origins) {
     }
 
     /**
-     * Removes an origin that was admitted here, but that the service would refuse as another one.
-     *
-     * @param keepsHost whether the service gets the host that the page has named
+     * Whether a node of a release before 0.3.0 has refused an origin that was admitted here. It
+     * compares the origin with its own address.
      */
-    void hideOrigin(HeaderList forService, boolean keepsHost) {
+    static boolean isRefusedByOldNode(Response response) {
+        return response.status() == 403
+                && response.body() instanceof Body.Bytes document
+                && ProblemReader.fault(403, document.content())
+                        .filter(fault -> fault.code().equals("origin.forbidden"))
+                        .isPresent();
+    }
+
+    /** For an announced route, only the CORS settings of the gateway count. */
+    void hideForeignOrigin(HeaderList forService) {
         var origin = forService.get(HeaderNames.ORIGIN);
-        if (origin != null && (!keepsHost || origins.isAllowed(origin))) {
+        if (origin != null && origins.isAllowed(origin)) {
             forService.remove(HeaderNames.ORIGIN);
         }
     }

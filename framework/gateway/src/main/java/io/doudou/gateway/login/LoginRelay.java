@@ -41,13 +41,13 @@ public record LoginRelay(Settings settings, List<LoginScheme> logins) {
         // An address is listed by its host and port, whatever its path is.
         var name = hasFixedAddress ? service.split("/", 2)[0] : service;
         var isTrusted = listed.isUnset() ? !hasFixedAddress : listed.has(name);
-        return new CredentialFilter(isTrusted, keyHeaders());
+        return new CredentialFilter(isTrusted, keys("header"), keys("query"), keys("cookie"));
     }
 
-    private Set<String> keyHeaders() {
+    private Set<String> keys(String part) {
         return logins.stream()
                 .map(LoginScheme::document)
-                .filter(scheme -> "header".equals(scheme.get("in")))
+                .filter(scheme -> part.equals(scheme.get("in")))
                 .map(scheme -> String.valueOf(scheme.get("name")))
                 .collect(Collectors.toUnmodifiableSet());
     }

@@ -4,6 +4,7 @@ import io.doudou.http.FieldList;
 import io.doudou.http.Response;
 
 import java.util.Arrays;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -19,13 +20,14 @@ final class SessionHeaders {
 
     private SessionHeaders() {}
 
-    /** Removes them from the headers of a request; other cookies stay. */
-    static void removeFrom(FieldList request) {
+    /** Removes them and the named ones from the headers of a request; other cookies stay. */
+    static void removeFrom(FieldList request, Set<String> named) {
         var others =
                 request.all(COOKIE).stream()
                         .flatMap(header -> Arrays.stream(header.split(";")))
                         .map(String::strip)
                         .filter(cookie -> !cookie.isEmpty() && !isSession(cookie))
+                        .filter(cookie -> !named.contains(cookie.split("=", 2)[0].strip()))
                         .collect(Collectors.joining("; "));
         request.remove(COOKIE);
         if (!others.isEmpty()) {

@@ -31,7 +31,7 @@ public abstract class GatewayFeature implements Feature, Resource {
      * The parts of the application that a gateway builds on.
      *
      * @param logins empty if callers cannot log in
-     * @param hasFilters whether the program has added filters
+     * @param own the routes of the program
      */
     public record Parts(
             Settings settings,
@@ -40,7 +40,7 @@ public abstract class GatewayFeature implements Feature, Resource {
             Clients clients,
             ServerParts server,
             List<LoginScheme> logins,
-            boolean hasFilters,
+            List<Route> own,
             Ticker ticker) {}
 
     /** Whether a route of a management extension may be on the public port. */
@@ -83,7 +83,7 @@ public abstract class GatewayFeature implements Feature, Resource {
                             network.clients(),
                             server,
                             plan.logins(),
-                            !plan.filters().isEmpty(),
+                            plan.services().stream().flatMap(it -> it.list().stream()).toList(),
                             network.ticker()));
         }
 

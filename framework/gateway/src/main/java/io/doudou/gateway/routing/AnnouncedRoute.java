@@ -64,6 +64,7 @@ record AnnouncedRoute(Claim claim, String mark, NodeChoice choice, NodeChoice so
                 route.streaming(),
                 mark,
                 "",
-                true);
+                true,
+                null);
     }
 }

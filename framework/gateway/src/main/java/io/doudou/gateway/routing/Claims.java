@@ -192,9 +192,28 @@ final class Claims {
                 return Optional.of(
                         other.text()
                                 + " was there first; change a path, or give one service a root"
-                                + " path");
+                                + " path"
+                                + disagreement(claim, other));
             }
         }
         return Optional.empty();
+    }
+
+    /** Only this gateway's memory says that the owner was first, once its old nodes are gone. */
+    private static String disagreement(Claim refused, Claim owner) {
+        return runningSince(refused) < runningSince(owner)
+                ? ". Gateways can disagree: one that starts now sends these requests to "
+                        + refused.key().service()
+                        + ", unless "
+                        + RoutingOptions.SERVICES.key()
+                        + " leaves that service out"
+                : "";
+    }
+
+    private static long runningSince(Claim claim) {
+        return claim.members().stream()
+                .mapToLong(it -> it.description().startedMillis())
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 }

@@ -3,6 +3,7 @@ package io.doudou.gateway.routing;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.gateway.forward.Kind;
+import io.doudou.http.Route;
 import io.doudou.http.loop.Engine;
 import io.doudou.option.Settings;
 import io.doudou.protocol.Head;
@@ -74,6 +75,7 @@ public final class GatewayRoutes implements AutoCloseable {
     /**
      * Begins to follow the registry, and returns at once.
      *
+     * @param own the routes of the program
      * @param isOwn whether the gateway itself serves a verb at a path
      * @param random chooses the version for a request; must be thread-safe
      * @throws IllegalArgumentException if a setting is invalid
@@ -82,11 +84,12 @@ public final class GatewayRoutes implements AutoCloseable {
             Settings settings,
             Registry registry,
             Engine engine,
+            List<Route> own,
             BiPredicate<String, String> isOwn,
             RandomGenerator random,
             Ticker ticker) {
         return start(
-                RoutingSettings.of(settings),
+                RoutingSettings.of(settings, own),
                 registry,
                 new DescriptionClient(settings, engine, ticker),
                 isOwn,
@@ -131,6 +134,10 @@ public final class GatewayRoutes implements AutoCloseable {
             return new Routing.Refused(new Fault(503, "upstream.unreachable", detail), "");
         }
         return now.table().route(method, target, headers, kind);
+    }
+
+    public RouteLimits limits() {
+        return settings.limits();
     }
 
     /** The nodes that requests go to, with addresses that have no path. */
@@ -204,6 +211,7 @@ public final class GatewayRoutes implements AutoCloseable {
                         members.isExpiring() || claims.isExpiring());
         if (isReady) {
             log.update(state.services(), settings.prefixes());
+            settings.limits().check(state.services(), settings.prefixes());
         }
     }
 

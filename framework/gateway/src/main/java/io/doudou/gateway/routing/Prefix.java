@@ -5,7 +5,11 @@ import io.doudou.http.socket.NodeAddress;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A path under which the operator publishes a whole service.
@@ -13,14 +17,26 @@ import java.util.regex.Pattern;
  * @param path without a slash at the end; empty for all paths that nothing else takes
  * @param service its name in the registry; for a fixed address, its host, port and path
  * @param address empty if it is found by its name
- * @param isKept whether the service gets the path with the prefix
+ * @param words those after the target
  */
-record Prefix(String path, String service, String address, boolean isKept) {
+record Prefix(String path, String service, String address, Set<Prefix.Word> words) {
+
+    /** The options of a prefix. */
+    enum Word {
+        /** The service gets the path with the prefix. */
+        KEEP,
+        /** A Doudou service serves its methods without {@code @Public}, too. */
+        ALL,
+        /** The requests from one address go to one node. */
+        STICKY,
+        /** Redirects and cookies stay as they are, and no slash is added. */
+        VERBATIM
+    }
 
     private static final int PATH_CHARS_MAX = 200;
 
     private static final Pattern ENTRY =
-            Pattern.compile("(/[A-Za-z0-9._~/-]*)\\s*=\\s*(\\S+)(\\s+keep)?");
+            Pattern.compile("(/[A-Za-z0-9._~/-]*)\\s*=\\s*(\\S+)(\\s.*)?");
 
     /**
      * Reads the value of {@link RoutingOptions#PREFIXES}; the longest prefix comes first.
@@ -46,24 +62,35 @@ record Prefix(String path, String service, String address, boolean isKept) {
             throw wrong(
                     entry, "write /pay=payments, /pay=http://10.0.0.5:8080 or /pay=payments keep");
         }
-        var isKept = parts.group(3) != null;
+        var words = parts.group(3) == null ? Set.<Word>of() : words(entry, parts.group(3));
         var written = parts.group(1);
         if (ClosedPaths.isAmbiguous(written)
                 || RouteTable.isManagement(written)
-                || (isKept && ClosedPaths.isClosed(written))) {
+                || (words.contains(Word.KEEP) && ClosedPaths.isClosed(written))) {
             throw wrong(entry, "the gateway never forwards that path; choose another prefix");
         }
         var path = written.endsWith("/") ? written.substring(0, written.length() - 1) : written;
         var target = parts.group(2);
         if (!target.contains(":")) {
-            return new Prefix(path, target, "", isKept);
+            return new Prefix(path, target, "", words);
         }
         try {
             var address = NodeAddress.parse(target);
             return new Prefix(
-                    path, address.authority() + address.root(), address.toString(), isKept);
+                    path, address.authority() + address.root(), address.toString(), words);
         } catch (IllegalArgumentException notHttp) {
             throw wrong(entry, "an address must look like http://host:port/path");
+        }
+    }
+
+    private static Set<Word> words(String entry, String text) {
+        try {
+            return Stream.of(text.strip().split("\\s+"))
+                    .map(word -> Word.valueOf(word.toUpperCase(Locale.ROOT)))
+                    .collect(Collectors.toUnmodifiableSet());
+        } catch (IllegalArgumentException unknown) {
+            throw wrong(
+                    entry, "only the words keep, all, sticky and verbatim may follow the target");
         }
     }
 
@@ -71,6 +98,14 @@ record Prefix(String path, String service, String address, boolean isKept) {
         return new IllegalArgumentException(
                 "%s has the invalid entry \"%s\": %s"
                         .formatted(RoutingOptions.PREFIXES.key(), entry, advice));
+    }
+
+    boolean isKept() {
+        return has(Word.KEEP);
+    }
+
+    boolean has(Word word) {
+        return words.contains(word);
     }
 
     boolean isCatchAll() {

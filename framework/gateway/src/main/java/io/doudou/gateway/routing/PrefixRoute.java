@@ -2,6 +2,7 @@ package io.doudou.gateway.routing;
 
 import io.doudou.call.HeaderList;
 import io.doudou.gateway.forward.Kind;
+import io.doudou.gateway.forward.Mount;
 import io.doudou.http.dispatch.ForwardedMark;
 import io.doudou.http.dispatch.Target;
 import io.doudou.http.text.Percent;
@@ -14,9 +15,9 @@ import java.util.function.IntSupplier;
 /**
  * A prefix with the present nodes of its service. Immutable.
  *
- * @param basePath the path in the address of the nodes, which goes in front of each request's
+ * @param mount has the path in the address of the nodes, which goes in front of each request's
  */
-record PrefixRoute(Prefix prefix, String basePath, NodeChoice choice, boolean keepsHost) {
+record PrefixRoute(Prefix prefix, Mount mount, NodeChoice choice, boolean keepsHost) {
 
     private static final Set<String> IDEMPOTENT = Set.of("GET", "HEAD", "PUT", "DELETE", "OPTIONS");
 
@@ -26,7 +27,10 @@ record PrefixRoute(Prefix prefix, String basePath, NodeChoice choice, boolean ke
         var usable = members.stream().filter(it -> it.basePath().equals(basePath)).toList();
         return new PrefixRoute(
                 prefix,
-                basePath,
+                new Mount(
+                        basePath,
+                        !prefix.has(Prefix.Word.VERBATIM),
+                        prefix.has(Prefix.Word.STICKY)),
                 NodeChoice.of(usable, settings.rules(prefix.service())),
                 !settings.isFixed(prefix.service()));
     }
@@ -38,7 +42,7 @@ record PrefixRoute(Prefix prefix, String basePath, NodeChoice choice, boolean ke
      */
     Routing route(String method, Target target, Kind kind, HeaderList headers, IntSupplier dice) {
         var rest = target.path().substring(prefix.path().length());
-        var path = basePath + (prefix.isKept() ? target.path() : rest);
+        var path = mount.basePath() + (prefix.isKept() ? target.path() : rest);
         // Lenient servers read broken UTF-8 as dots and slashes.
         Percent.decodePath(rest);
         if (ClosedPaths.isClosed(rest)
@@ -60,8 +64,9 @@ record PrefixRoute(Prefix prefix, String basePath, NodeChoice choice, boolean ke
                 (path.isEmpty() ? "/" : path) + query,
                 kind != Kind.GRPC && IDEMPOTENT.contains(method),
                 false,
-                ForwardedMark.PREFIX,
+                prefix.has(Prefix.Word.ALL) ? ForwardedMark.ALL : ForwardedMark.PUBLIC,
                 prefix.isKept() ? "" : prefix.path(),
-                keepsHost);
+                keepsHost,
+                mount);
     }
 }

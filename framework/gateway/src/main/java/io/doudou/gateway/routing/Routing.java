@@ -1,8 +1,11 @@
 package io.doudou.gateway.routing;
 
 import io.doudou.fault.Fault;
+import io.doudou.gateway.forward.Mount;
 import io.doudou.http.Access;
 import io.doudou.registry.Node;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.Optional;
@@ -23,6 +26,7 @@ public sealed interface Routing {
      * @param mark the value of {@link io.doudou.http.dispatch.ForwardedMark#HEADER}
      * @param strippedPrefix what was removed from the start of the path; often empty
      * @param keepsHost false for a fixed address, which expects its own name as {@code Host}
+     * @param mount null for an announced route
      */
     record Forward(
             String service,
@@ -36,7 +40,8 @@ public sealed interface Routing {
             boolean streaming,
             String mark,
             String strippedPrefix,
-            boolean keepsHost)
+            boolean keepsHost,
+            @Nullable Mount mount)
             implements Routing {}
 
     /**

@@ -16,7 +16,9 @@ public final class RoutingOptions {
     /**
      * Publishes whole services that announce no routes, separated by commas: {@code /pay=payments}
      * for a name in the registry, or {@code /pay=http://10.0.0.5:8080}. The prefix is removed from
-     * the path unless {@code keep} follows: {@code /pay=payments keep}.
+     * the path unless {@code keep} follows: {@code /pay=payments keep}. Further words are {@code
+     * all} for Doudou methods that are not public, {@code sticky} for affinity, and {@code
+     * verbatim} to leave redirects and cookies alone.
      */
     public static final Option<String> PREFIXES = Option.text("GDD_GATEWAY_PREFIXES", "");
 
@@ -27,7 +29,14 @@ public final class RoutingOptions {
      */
     public static final Option<String> VERSIONS = Option.text("GDD_GATEWAY_VERSIONS", "");
 
-    public static final List<Option<?>> ALL = List.of(SERVICES, PREFIXES, VERSIONS);
+    /**
+     * The time in which single routes must begin their response, in place of {@code
+     * GDD_HTTP_REQUEST_TIMEOUT}, separated by commas: {@code POST /reports=5m}. Routes are named as
+     * in the log.
+     */
+    public static final Option<String> TIMEOUTS = Option.text("GDD_GATEWAY_TIMEOUTS", "");
+
+    public static final List<Option<?>> ALL = List.of(SERVICES, PREFIXES, VERSIONS, TIMEOUTS);
 
     private RoutingOptions() {}
 }

@@ -2,6 +2,7 @@ package io.doudou.gateway.routing;
 
 import io.doudou.app.ApplicationOptions;
 import io.doudou.gateway.routing.Descriptions.Asking;
+import io.doudou.http.Route;
 import io.doudou.http.client.Clients;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
@@ -25,15 +26,17 @@ record RoutingSettings(
         List<Prefix> prefixes,
         List<VersionRule> versions,
         Map<String, Registry> fixed,
-        boolean lacksMetadata) {
+        boolean lacksMetadata,
+        RouteLimits limits) {
 
     /** In these, the system keeps the records, and a node can add nothing to them. */
     private static final Set<String> READ_ONLY_REGISTRIES = Set.of("kubernetes", "dns");
 
     /**
+     * @param own the routes that the gateway serves itself
      * @throws IllegalArgumentException if a setting is invalid
      */
-    static RoutingSettings of(Settings settings) {
+    static RoutingSettings of(Settings settings, List<Route> own) {
         var services = Set.copyOf(entries(settings.get(RoutingOptions.SERVICES)));
         var prefixes = Prefix.parse(settings.get(RoutingOptions.PREFIXES));
         var addresses = new HashMap<String, String>();
@@ -46,12 +49,29 @@ record RoutingSettings(
         var fixed = new HashMap<String, Registry>();
         addresses.forEach((name, text) -> fixed.put(name, Registry.fixed(Map.of(name, text))));
         var registries = entries(settings.get(ApplicationOptions.REGISTRY));
+        var versions = VersionRule.parse(settings.get(RoutingOptions.VERSIONS));
+        prefixes.forEach(prefix -> checkSticky(prefix, versions));
         return new RoutingSettings(
                 services,
                 prefixes,
-                VersionRule.parse(settings.get(RoutingOptions.VERSIONS)),
+                versions,
                 Map.copyOf(fixed),
-                registries.stream().anyMatch(READ_ONLY_REGISTRIES::contains));
+                registries.stream().anyMatch(READ_ONLY_REGISTRIES::contains),
+                new RouteLimits(settings, own));
+    }
+
+    private static void checkSticky(Prefix prefix, List<VersionRule> versions) {
+        var isShared =
+                versions.stream()
+                        .anyMatch(
+                                it ->
+                                        it.service().equals(prefix.service())
+                                                && it.share() % VersionRule.ALL > 0);
+        if (isShared && prefix.has(Prefix.Word.STICKY)) {
+            throw new IllegalArgumentException(
+                    "%s sends a random share to a version of %s, whose prefix is sticky; choose the version by a header"
+                            .formatted(RoutingOptions.VERSIONS.key(), prefix.service()));
+        }
     }
 
     /** The entries of a list with commas. */

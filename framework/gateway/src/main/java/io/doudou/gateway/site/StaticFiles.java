@@ -16,7 +16,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -27,20 +26,10 @@ public final class StaticFiles implements Handler {
 
     private static final String INDEX = "index.html";
 
-    /**
-     * A script, style sheet or font with the hash of a bundler in its name: hexadecimal, or eight
-     * characters of Base64. Mistaking a word for a hash would keep an old file in browsers, so a
-     * hash must mix digits with letters, and Base64 must not look like {@code Widget01}.
-     */
-    private static final Pattern HASHED =
-            Pattern.compile(
-                    ".+[.-](?:(?=\\d*[a-f])(?=[a-f]*\\d)[\\da-f]{8,}"
-                            + "|(?=[\\w-]*[a-z][\\d_-]*[A-Z])(?=[\\w-]*\\d[A-Za-z])[\\w-]{8})"
-                            + "(?:\\.chunk)?\\.(?:m?js|css|woff2)");
-
     private final StaticFolder folder;
     private final Predicate<String> isApi;
     private final ContentTags tags = new ContentTags();
+    private final HashedNames hashed = new HashedNames();
 
     /**
      * @param isApi whether paths with this first segment belong to an API, and so are no pages
@@ -102,9 +91,7 @@ public final class StaticFiles implements Handler {
                     .with("Accept-Ranges", "bytes")
                     .with(
                             "Cache-Control",
-                            HASHED.matcher(name).matches()
-                                    ? "max-age=31536000, immutable"
-                                    : "no-cache");
+                            hashed.has(file, name) ? "max-age=31536000, immutable" : "no-cache");
         } catch (NoSuchFileException removedMeanwhile) {
             throw notFound();
         }

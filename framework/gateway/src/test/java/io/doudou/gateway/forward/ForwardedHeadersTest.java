@@ -9,6 +9,7 @@ import io.doudou.http.PausedTicker;
 import io.doudou.http.client.RawNode;
 import io.doudou.http.client.RawNode.ReceivedRequest;
 import io.doudou.http.server.RawClient;
+import io.doudou.http.server.RawHttp2;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -246,5 +247,28 @@ class ForwardedHeadersTest {
 
         assertThat(response.status()).isEqualTo(508);
         assertThat(response.text()).contains("gateway.loop");
+    }
+
+    @Test
+    void severalTraceStatesAreOneList() throws Exception {
+        stage.client(node(RawNode.ok("1")))
+                .get(
+                        "/",
+                        "traceparent: 00-%s-%s-01".formatted("1".repeat(32), "2".repeat(16)),
+                        "tracestate: a=1",
+                        "tracestate: b=2");
+
+        assertThat(received.take().header("tracestate")).contains("a=1,b=2");
+    }
+
+    @Test
+    void theDateOfTheServiceStaysBecauseExpiresCountsFromIt() throws Exception {
+        var date = "Thu, 01 Jan 2015 00:00:00 GMT";
+        var gateway = stage.gateway(node("HTTP/1.1 204 X\r\nDate: " + date + "\r\n\r\n"));
+        var http2 = stage.add(new RawHttp2(gateway.port()));
+        http2.post(1, RawHttp2.END_STREAM, "/");
+
+        assertThat(stage.client(gateway).get("/").header("Date")).isEqualTo(date);
+        assertThat(http2.next(RawHttp2.HEADERS).text()).contains(date).containsOnlyOnce("GMT");
     }
 }

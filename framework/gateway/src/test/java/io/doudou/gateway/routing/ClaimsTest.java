@@ -49,6 +49,19 @@ class ClaimsTest {
     }
 
     @Test
+    void aGatewaySaysWhenOneThatStartsNowWouldChooseTheOtherService() {
+        var rival = group("a", 2, "GET /x");
+        var before = Map.of("z", group("z", 1, "GET /x"), "a", rival);
+        var replaced = Map.of("z", group("z", 3, "GET /x"), "a", rival);
+
+        assertThat(claims.update(before, 0).conflicts().getFirst()).doesNotContain("disagree");
+        assertThat(claims.update(replaced, 0).conflicts().getFirst())
+                .contains("one that starts now sends these requests to a,");
+        assertThat(owners(new Claims(List.of(), (_, _) -> false).update(replaced, 0)))
+                .containsExactly("a");
+    }
+
+    @Test
     void anOlderServiceCannotTakeARouteByAddingIt() {
         var owner = group("a", 2, "GET /x");
         claims.update(Map.of("z", group("z", 1, "GET /y"), "a", owner), 0);

@@ -41,7 +41,7 @@ final class DescribedCluster implements AutoCloseable {
     }
 
     GatewayRoutes startGateway(Registry followed, Map<String, String> environment) {
-        var settings = RoutingSettings.of(Local.settings(environment));
+        var settings = RoutingSettings.of(Local.settings(environment), List.of());
         var gateway =
                 GatewayRoutes.start(
                         settings, followed, this::fetch, (_, _) -> false, dice::get, ticker);

@@ -82,7 +82,13 @@ class OnlyPublicRoutesTest {
     private GatewayRoutes gateway(Registry registry, String address) {
         var settings = Local.settings(Map.of("GDD_GATEWAY_SERVICES", "random", "RANDOM", address));
         return GatewayRoutes.start(
-                settings, registry, engine, (_, _) -> false, new Random(1), Ticker.system());
+                settings,
+                registry,
+                engine,
+                List.of(),
+                (_, _) -> false,
+                new Random(1),
+                Ticker.system());
     }
 
     private void check(GatewayRoutes gateway, RawConnection node, String method, String target)

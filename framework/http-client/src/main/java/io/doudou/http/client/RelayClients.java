@@ -6,6 +6,8 @@ import io.doudou.http.socket.Relay;
 import io.doudou.http.socket.TimeLimit;
 import io.doudou.registry.Node;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,8 +24,13 @@ public final class RelayClients {
      * A request with the nodes that may get it.
      *
      * @param present the nodes at the time of a retry
+     * @param affinity requests with the same one go to the same node while it is healthy
      */
-    public record Relayed(Relay relay, List<Node> nodes, Supplier<List<Node>> present) {}
+    public record Relayed(
+            Relay relay,
+            List<Node> nodes,
+            Supplier<List<Node>> present,
+            @Nullable String affinity) {}
 
     /** Opens the client of a service. */
     interface Opener {

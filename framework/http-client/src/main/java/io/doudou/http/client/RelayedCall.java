@@ -10,7 +10,12 @@ import io.doudou.http.text.Overload;
 import io.doudou.registry.Node;
 import io.doudou.time.Ticker;
 
+import org.jspecify.annotations.Nullable;
+
+import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /**
@@ -20,13 +25,16 @@ import java.util.function.Supplier;
 final class RelayedCall implements CallStrategy {
 
     private final Relay relay;
+    private final @Nullable String affinity;
     private final Supplier<List<Node>> present;
 
     // Written by the calling thread, and read by event loops too.
     private volatile List<Node> nodes;
+    private volatile Set<String> tried = Set.of();
 
     RelayedCall(RelayClients.Relayed relayed) {
         this.relay = relayed.relay();
+        this.affinity = relayed.affinity();
         this.nodes = relayed.nodes();
         this.present = relayed.present();
     }
@@ -53,12 +61,32 @@ final class RelayedCall implements CallStrategy {
 
     @Override
     public Candidates narrow(Candidates all) {
-        return all.within(nodes);
+        var named = all.within(nodes);
+        var key = affinity;
+        if (key == null) {
+            return named;
+        }
+        return named.eligible()
+                .filter(each -> each.isHealthy() && !tried.contains(each.node().id()))
+                .max(Comparator.comparingLong(each -> rank(key, each.node())))
+                .map(best -> all.within(List.of(best.node())))
+                .orElse(named);
+    }
+
+    /**
+     * Rendezvous hashing: all gateways agree, and a node that leaves moves only its own clients.
+     */
+    private static long rank(String key, Node node) {
+        return new SplittableRandom(((long) key.hashCode() << 32) + node.address().hashCode())
+                .nextLong();
     }
 
     @Override
     public NodeResponse send(
             BalancedCall call, Candidate to, TimeLimit limit, CallFilters filters) {
+        if (affinity != null) {
+            tried = call.tried();
+        }
         var connections = (NodeConnections) to.peer().transport();
         return filters.relay(
                 call.service(),

@@ -3,6 +3,7 @@ package io.doudou.http.dispatch;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.http.Body;
+import io.doudou.http.Filter;
 import io.doudou.http.Handler;
 import io.doudou.http.Headers;
 import io.doudou.http.Request;
@@ -15,16 +16,22 @@ import io.doudou.protocol.Head;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Finds the handler of each request: that of a route, or one that refuses the request through the
  * same filters, so that it also has a request id and a line in the access log. Thread-safe.
  */
 public class Dispatcher {
+
+    private static final Logger LOG = System.getLogger(Dispatcher.class.getName());
 
     /** The order of preference when several HTTP methods share a path. */
     private static final List<String> STREAMING_METHODS =
@@ -35,6 +42,7 @@ public class Dispatcher {
     private RequestProtocols protocols = RequestProtocols.NONE;
     private @Nullable Fallback fallback;
     private boolean hasPublicRoutes;
+    private final AtomicBoolean hasReportedClosed = new AtomicBoolean();
     private final Filters filters;
     private final HandlerThreads threads;
     private final String root;
@@ -92,11 +100,16 @@ public class Dispatcher {
                 filters.gate(route));
     }
 
-    /** Like {@link #endpointFor}, for a handler that passes requests on to another server. */
-    public Endpoint relayingEndpoint(Route route) {
+    /**
+     * Like {@link #endpointFor}, for a handler that passes requests on to another server.
+     *
+     * @param view runs just before the filters of the program, if it has any
+     * @param timeoutNanos replaces the server's time limit
+     */
+    public Endpoint relayingEndpoint(Route route, Filter view, OptionalLong timeoutNanos) {
         return new Endpoint(
                 route,
-                filters.aroundRelay(route),
+                filters.aroundRelay(route, view, timeoutNanos),
                 threads.watch(route.name()),
                 Endpoint.Intake.WHOLE,
                 null,
@@ -167,9 +180,7 @@ public class Dispatcher {
             return found;
         }
         var route = found.forwardedRoute(this);
-        return route != null && ForwardedMark.admits(head.headers(), route, hasPublicRoutes)
-                ? found
-                : null;
+        return route != null && ForwardedMark.admits(head.headers(), route) ? found : null;
     }
 
     /**
@@ -191,10 +202,19 @@ public class Dispatcher {
      */
     public RouteTable.Found find(String method, Target target, HeaderList headers) {
         var found = MeantRoutes.find(this, method, target, headers);
-        return ForwardedMark.admits(headers, found.endpoint().route(), hasPublicRoutes)
-                        || redirectsToAdmitted(method, target, headers)
-                ? found
-                : refusing(method, target, ForwardedMark.unknownRoute());
+        if (ForwardedMark.admits(headers, found.endpoint().route())
+                || redirectsToAdmitted(method, target, headers)) {
+            return found;
+        }
+        if (!hasPublicRoutes && !isRefusal(found) && !hasReportedClosed.getAndSet(true)) {
+            LOG.log(
+                    Level.WARNING,
+                    "a gateway asks for {0}, and gets a 404, because this program has no public"
+                        + " method; add @Public, or publish every method with the word \"all\" in"
+                        + " GDD_GATEWAY_PREFIXES",
+                    found.endpoint().route().name());
+        }
+        return refusing(method, target, ForwardedMark.unknownRoute());
     }
 
     private boolean redirectsToAdmitted(String method, Target target, HeaderList headers) {
@@ -202,7 +222,7 @@ public class Dispatcher {
             return false;
         }
         var other = table.find(method, withOtherSlash(target).path());
-        return other != null && ForwardedMark.admits(headers, other.endpoint().route(), true);
+        return other != null && ForwardedMark.admits(headers, other.endpoint().route());
     }
 
     /**

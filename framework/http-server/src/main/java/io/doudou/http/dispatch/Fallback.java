@@ -4,6 +4,8 @@ import io.doudou.protocol.Head;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.OptionalLong;
+
 /** Sees each request first, and takes those that match no route. Thread-safe. */
 public interface Fallback {
 
@@ -22,6 +24,10 @@ public interface Fallback {
      * The endpoint of a request.
      *
      * @param protocol null for plain HTTP
+     * @param timeoutNanos replaces the time limit of the server
      */
-    record Choice(RouteTable.Found found, @Nullable ProtocolRequest protocol) {}
+    record Choice(
+            RouteTable.Found found,
+            @Nullable ProtocolRequest protocol,
+            OptionalLong timeoutNanos) {}
 }

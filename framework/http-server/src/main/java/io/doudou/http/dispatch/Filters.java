@@ -1,5 +1,6 @@
 package io.doudou.http.dispatch;
 
+import io.doudou.http.CheckedFilter;
 import io.doudou.http.Filter;
 import io.doudou.http.Handler;
 import io.doudou.http.MediaType;
@@ -10,6 +11,7 @@ import io.doudou.http.Surface;
 import io.doudou.http.filter.Compression;
 import io.doudou.http.filter.Decompression;
 import io.doudou.http.filter.Ranges;
+import io.doudou.http.filter.Scope;
 import io.doudou.http.filter.UploadFilter;
 import io.doudou.http.overload.Gate;
 import io.doudou.http.overload.GateFilter;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
@@ -61,24 +64,38 @@ public final class Filters {
 
     /** The handler of a route, within all filters. */
     Handler around(Route route) {
-        return around(route, builtIn);
+        return around(
+                route,
+                builtIn,
+                around.inner().stream().map(it -> CheckedFilter.of(it, route)).toList());
     }
 
     /** The same without ranges and compression, which are up to the server that responds. */
-    Handler aroundRelay(Route route) {
+    Handler aroundRelay(Route route, Filter view, OptionalLong timeoutNanos) {
+        var inner = new ArrayList<Filter>();
+        around.inner().forEach(filter -> inner.add(CheckedFilter.ofRelay(filter, route)));
+        if (!inner.isEmpty()) {
+            inner.addFirst(view);
+        }
         return around(
                 route,
                 builtIn.stream()
                         .filter(each -> !(each instanceof Ranges || each instanceof Compression))
-                        .toList());
+                        .map(
+                                each ->
+                                        each instanceof Scope scope && timeoutNanos.isPresent()
+                                                ? scope.within(timeoutNanos.getAsLong())
+                                                : each)
+                        .toList(),
+                inner);
     }
 
-    private Handler around(Route route, List<Filter> standard) {
+    private Handler around(Route route, List<Filter> standard, List<Filter> inner) {
         var outer = new ArrayList<Filter>();
         for (var filter : around.outer()) {
             outer.add(filter.apply(route));
         }
-        var inside = decompressed(route, around(around.inner(), innermost(route)));
+        var inside = decompressed(route, around(inner, innermost(route)));
         var handler = around(List.of(shedding(route), admission(route)), inside);
         return around(outer, around(standard, catchingFailures(route, handler, this::instance)));
     }

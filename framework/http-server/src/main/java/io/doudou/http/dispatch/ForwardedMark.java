@@ -17,27 +17,40 @@ public final class ForwardedMark {
 
     public static final String HEADER = "Doudou-Gateway";
 
-    /** The request names a public method exactly, as a call of a procedure does. */
+    /** Any public route may serve the request, which names a procedure or has matched a prefix. */
     public static final String PUBLIC = "public";
 
-    /** The request has matched a prefix, by which an operator publishes a whole service. */
-    public static final String PREFIX = "prefix";
+    /** Any route may serve the request, because the operator has said so for its prefix. */
+    public static final String ALL = "all";
+
+    /**
+     * Releases before 0.3.0 send this for every prefix, so alone it means {@link #PUBLIC}. Their
+     * nodes serve it with any route if they have no public one.
+     */
+    private static final String PREFIX = "prefix";
+
+    private static final String ALL_HEADER = "Doudou-Gateway-All";
 
     private ForwardedMark() {}
 
-    /**
-     * Whether a route may serve a request.
-     *
-     * @param hasPublicRoutes whether the node has chosen its public routes; a prefix does not
-     *     publish the others then
-     */
-    public static boolean admits(HeaderList headers, Route route, boolean hasPublicRoutes) {
+    /** Marks a request, in a form that nodes of earlier releases understand. */
+    public static void write(String mark, HeaderList headers) {
+        if (mark.equals(ALL)) {
+            headers.set(HEADER, PREFIX);
+            headers.set(ALL_HEADER, "true");
+        } else {
+            headers.set(HEADER, mark);
+        }
+    }
+
+    /** Whether a route may serve a request. That never depends on the node's other routes. */
+    public static boolean admits(HeaderList headers, Route route) {
         var mark = headers.get(HEADER);
         if (mark == null) {
             return true;
         }
         if (!route.isPublic()) {
-            return !hasPublicRoutes && mark.equals(PREFIX);
+            return mark.equals(PREFIX) && headers.get(ALL_HEADER) != null;
         }
         return mark.equals(PUBLIC)
                 || mark.equals(PREFIX)

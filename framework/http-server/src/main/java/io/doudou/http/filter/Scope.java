@@ -43,6 +43,11 @@ public record Scope(Ticker ticker, Deadline deadline, RequestIds ids, Set<String
         return response.with(HeaderNames.REQUEST_ID, scope.requestId());
     }
 
+    /** Returns a copy with another time limit. */
+    public Scope within(long nanos) {
+        return new Scope(ticker, new Deadline(nanos), ids, keyHeaders);
+    }
+
     /** Streaming requests have no deadline unless the client sends one. */
     private OptionalLong deadline(FieldList headers) {
         var type = headers.get(HeaderNames.CONTENT_TYPE);
@@ -57,8 +62,15 @@ public record Scope(Ticker ticker, Deadline deadline, RequestIds ids, Set<String
                 ids.of(headers.get(HeaderNames.REQUEST_ID)),
                 deadline(headers),
                 Optional.ofNullable(headers.get(HeaderNames.TRACE_PARENT)),
-                Optional.ofNullable(headers.get(HeaderNames.TRACE_STATE)),
+                traceState(headers),
                 metadata(headers));
+    }
+
+    /** Several headers are one list (W3C Trace Context). */
+    private static Optional<String> traceState(FieldList headers) {
+        return headers.get(HeaderNames.TRACE_STATE) == null
+                ? Optional.empty()
+                : Optional.of(String.join(",", headers.all(HeaderNames.TRACE_STATE)));
     }
 
     private Map<String, String> metadata(FieldList headers) {

@@ -114,7 +114,7 @@ record RouteProcedure(
     @Override
     public Outcome call(Call call) throws Exception {
         // The dispatcher has checked this, but a protocol may choose its procedure later.
-        if (!ForwardedMark.admits(call.headers(), endpoint.route(), false)) {
+        if (!ForwardedMark.admits(call.headers(), endpoint.route())) {
             throw ForwardedMark.unknownRoute();
         }
         var request = match == null ? request(call) : request(match, call);

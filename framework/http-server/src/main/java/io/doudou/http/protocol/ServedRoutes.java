@@ -13,6 +13,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.dispatch.Dispatcher;
+import io.doudou.http.dispatch.ForwardedMark;
 import io.doudou.http.dispatch.Target;
 import io.doudou.http.items.ItemFormat;
 import io.doudou.http.items.ItemLines;
@@ -155,7 +156,8 @@ public final class ServedRoutes implements Served {
 
     @Override
     public HeaderList fromPage(HeaderList headers) {
-        return origins.admitted(headers);
+        // A gateway has checked the origin, and a page cannot add a header to a WebSocket.
+        return headers.get(ForwardedMark.HEADER) == null ? origins.admitted(headers) : headers;
     }
 
     @Override

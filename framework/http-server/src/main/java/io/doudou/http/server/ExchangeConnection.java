@@ -100,6 +100,9 @@ interface ExchangeConnection {
     /** Checks that the client is still there, while there is nothing to send. */
     default void ping() {}
 
+    /** The same before the response begins, while the body of the request is not read. */
+    default void probe() {}
+
     /** Aborts the response so that the client notices that it is incomplete. */
     void abort();
 

@@ -20,6 +20,8 @@ final class ExchangeTimeouts {
     /** How many heartbeats an idle stream sends within the idle timeout. */
     private static final int HEARTBEATS_PER_TIMEOUT = 4;
 
+    private static final long FIRST_PROBE_NANOS = 2_000_000_000L;
+
     private final HttpLimits limits;
     private final LoopClock clock;
     private final NearDeadlines.Watched exchange;
@@ -28,6 +30,7 @@ final class ExchangeTimeouts {
     private boolean hasNearEnd;
     private long lastReadNanos;
     private long deadlineNanos;
+    private long probeAfterNanos = FIRST_PROBE_NANOS;
 
     // Counts from beganNanos. Empty if the caller has sent none, and once it has been reported.
     private OptionalLong callerTimeoutNanos = OptionalLong.empty();
@@ -109,6 +112,18 @@ final class ExchangeTimeouts {
     /** Whether a body that must be complete before the handler starts has taken too long. */
     boolean isBodyLate(long nowNanos) {
         return nowNanos - beganNanos > limits.readNanos();
+    }
+
+    /**
+     * Whether to check on a client whose upload waits. Only a few checks are possible, so each
+     * needs twice the wait of the last.
+     */
+    boolean pollProbe(long nowNanos) {
+        var isDue = nowNanos - lastReadNanos > probeAfterNanos;
+        if (isDue) {
+            probeAfterNanos *= 2;
+        }
+        return isDue;
     }
 
     /** Whether no bytes of an upload have arrived for too long. */

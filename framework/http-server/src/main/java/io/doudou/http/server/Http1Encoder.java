@@ -79,10 +79,12 @@ final class Http1Encoder {
     }
 
     private static void write(HeadWriter out, Response response, long bodyBytes, LoopClock clock) {
-        out.put(STATUS_LINES[response.status()])
-                .headers(FieldList.of(response.headers()))
-                .put(clock.dateLine())
-                .framing(bodyBytes);
+        var headers = FieldList.of(response.headers());
+        out.put(STATUS_LINES[response.status()]).headers(headers);
+        if (headers.get("Date") == null) {
+            out.put(clock.dateLine());
+        }
+        out.framing(bodyBytes);
     }
 
     private static byte[] ascii(String text) {

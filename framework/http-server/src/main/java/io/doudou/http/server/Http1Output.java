@@ -7,6 +7,7 @@ import io.doudou.http.inbound.WritableProbe;
 import io.doudou.http.loop.KeepAlive;
 import io.doudou.http.loop.OpenSocket;
 import io.doudou.http.wire.HeadWriter;
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFutureListener;
@@ -41,6 +42,9 @@ final class Http1Output {
     private static final byte[] CONTINUE =
             "HTTP/1.1 100 Continue\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 
+    /** Every response begins with these bytes. */
+    private static final byte[] VERSION = "HTTP/1.1 ".getBytes(StandardCharsets.US_ASCII);
+
     private static final byte[] NOTHING = new byte[0];
 
     private final Channel channel;
@@ -58,6 +62,9 @@ final class Http1Output {
 
     /** Unsent bytes for which the streamed body has already reserved memory. */
     private int reservedBytes;
+
+    /** How many bytes of the next response {@link #probe} has sent. */
+    private int probedBytes;
 
     private boolean unflushed;
     private boolean isAwaitingWritable;
@@ -86,7 +93,26 @@ final class Http1Output {
 
     /** Tells the client to send its body. */
     void sendContinue() {
-        channel.writeAndFlush(Unpooled.wrappedBuffer(CONTINUE));
+        channel.writeAndFlush(withoutProbed(Unpooled.wrappedBuffer(CONTINUE)));
+    }
+
+    /**
+     * Sends one byte of the next response ahead. The end of a connection waits behind its unread
+     * bytes, so only writing shows that the client has left: its system resets the connection, and
+     * the next write fails. An interim response would do too, but some proxies take it for the
+     * final one.
+     */
+    void probe() {
+        if (probedBytes < VERSION.length) {
+            channel.writeAndFlush(Unpooled.wrappedBuffer(VERSION, probedBytes++, 1))
+                    .addListener(ChannelFutureListener.CLOSE_ON_FAILURE);
+        }
+    }
+
+    private ByteBuf withoutProbed(ByteBuf response) {
+        response.skipBytes(probedBytes);
+        probedBytes = 0;
+        return response;
     }
 
     /** Reserves memory for a whole response until it was sent; false if there is too little. */
@@ -103,7 +129,7 @@ final class Http1Output {
         if (!headOnly && response.mayHaveBody()) {
             out.writeBytes(content);
         }
-        channel.write(out, channel.voidPromise());
+        channel.write(withoutProbed(out), channel.voidPromise());
         unflushed = true;
     }
 
@@ -133,7 +159,7 @@ final class Http1Output {
         reservedBytes = BodySender.ALLOWANCE_MIN;
         var out = channel.alloc().directBuffer(encoder.headBytes());
         encoder.head(out, response, length, after);
-        channel.write(out, channel.voidPromise());
+        channel.write(withoutProbed(out), channel.voidPromise());
         unflushed = true;
     }
 

@@ -73,6 +73,11 @@ final class Http1Responder implements ExchangeConnection {
     }
 
     @Override
+    public void probe() {
+        output.probe();
+    }
+
+    @Override
     public void resume() {
         connection.decode();
     }

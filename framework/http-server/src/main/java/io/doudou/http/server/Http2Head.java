@@ -69,7 +69,9 @@ final class Http2Head {
     static Http2Headers of(Response response, long bytes, LoopClock clock) {
         var headers = interim(response.status());
         Http2HeaderCodec.write(FieldList.of(response.headers()), headers);
-        headers.add("date", date(clock.dateLine()));
+        if (!headers.contains("date")) {
+            headers.add("date", date(clock.dateLine()));
+        }
         if (bytes >= 0) {
             headers.add("content-length", Long.toString(bytes));
         }

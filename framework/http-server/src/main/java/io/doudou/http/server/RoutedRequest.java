@@ -12,6 +12,7 @@ import io.doudou.http.dispatch.Negotiation;
 import io.doudou.http.dispatch.ProtocolRequest;
 import io.doudou.http.dispatch.RouteTable;
 import io.doudou.http.dispatch.Target;
+import io.doudou.http.filter.Deadline;
 import io.doudou.http.inbound.RequestHead;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.http.wire.ScopeHeaders;
@@ -37,6 +38,7 @@ final class RoutedRequest {
     private final String id;
     private final RequestEnd end;
     private Target target = UNKNOWN;
+    private Deadline deadline;
     private RouteTable.@Nullable Found found;
 
     // Null for plain HTTP, where the path selects the route.
@@ -45,6 +47,7 @@ final class RoutedRequest {
     RoutedRequest(ServerParts parts, RequestHead head) {
         this.parts = parts;
         this.head = head;
+        this.deadline = parts.deadline();
         this.headers = FieldList.from(head.headers());
         this.id = parts.ids().of(headers.get(HeaderNames.REQUEST_ID));
         this.end = RequestEnd.attachTo(headers);
@@ -86,6 +89,9 @@ final class RoutedRequest {
         }
         found = choice.found();
         protocol = choice.protocol();
+        if (choice.timeoutNanos().isPresent()) {
+            deadline = new Deadline(choice.timeoutNanos().getAsLong());
+        }
         Negotiation.check(endpoint().route(), headers, head.hasBody());
         return true;
     }
@@ -159,9 +165,11 @@ final class RoutedRequest {
         return target.path();
     }
 
-    /** The time that the handler has: the server's limit, or less if a header says so. */
+    /**
+     * The time that the handler has: the limit of its route or server, or less if a header says so.
+     */
     long timeoutNanos() {
-        return parts.deadline().nanos(headers);
+        return deadline.nanos(headers);
     }
 
     boolean isPlainHttp() {

@@ -375,6 +375,13 @@ final class ServerExchange implements NearDeadlines.Watched {
         } else if (body.isStreamed() && acceptsBody() && timeouts.isUploadStalled(nowNanos)) {
             body.fail(ExchangeFaults.bodyTimeout());
         }
+        if (state == State.RUNNING
+                && relays()
+                && !body.isEnded()
+                && !acceptsBody()
+                && timeouts.pollProbe(nowNanos)) {
+            connection.probe();
+        }
     }
 
     private void checkResponding(long nowNanos) {
