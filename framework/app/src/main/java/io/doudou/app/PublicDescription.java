@@ -62,6 +62,7 @@ record PublicDescription(
         return Json.object()
                 .put("name", interfaces.getFirst().service())
                 .put("root", root)
+                .put("ignoresOutsideMetadata", true)
                 .put("protocols", Json.texts(protocols))
                 .put("routes", routes)
                 .putIfNotEmpty("tools", tools(interfaces.getFirst().service()))

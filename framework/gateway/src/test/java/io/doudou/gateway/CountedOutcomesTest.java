@@ -161,7 +161,7 @@ class CountedOutcomesTest {
         return cluster.alone(Map.of())
                 .serve(
                         Routes.of("site", getClass())
-                                .route(Route.of("Items", "GET", "/items", handler)))
+                                .route(Route.of("Items", "GET", "/items", handler).asPublic()))
                 .start();
     }
 

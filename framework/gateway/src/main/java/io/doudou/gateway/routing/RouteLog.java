@@ -5,6 +5,7 @@ import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Logs the routes of a gateway as they come and go. Used by one thread. */
 final class RouteLog {
@@ -12,6 +13,7 @@ final class RouteLog {
     private static final Logger LOG = System.getLogger(GatewayRoutes.class.getName());
 
     private Set<String> known = Set.of();
+    private Set<String> outdated = Set.of();
 
     void update(List<PublicService> services, List<Prefix> prefixes) {
         var now = new TreeSet<String>();
@@ -22,6 +24,30 @@ final class RouteLog {
         log("route removed: ", known, now);
         log("route added: ", now, known);
         known = now;
+        warnOfOutdated(services);
+    }
+
+    /** The gateway cannot remove those headers, because the service may need them as headers. */
+    private void warnOfOutdated(List<PublicService> services) {
+        var now =
+                services.stream()
+                        .filter(it -> !it.description().at("ignoresOutsideMetadata").isTrue())
+                        .filter(
+                                it ->
+                                        it.routes().stream()
+                                                .anyMatch(route -> !route.grpc().isEmpty()))
+                        .map(PublicService::name)
+                        .collect(Collectors.toSet());
+        for (var name : now) {
+            if (!outdated.contains(name)) {
+                LOG.log(
+                        Level.WARNING,
+                        "{0} runs a release before 0.3.0, so outside gRPC callers can add metadata"
+                            + " to its calls; upgrade it, or remove grpc from its GDD_PROTOCOLS",
+                        name);
+            }
+        }
+        outdated = now;
     }
 
     private static String text(PublicRoute route) {

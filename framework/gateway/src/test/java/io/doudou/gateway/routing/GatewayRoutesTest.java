@@ -15,6 +15,7 @@ import io.doudou.fault.Unreachable;
 import io.doudou.http.Access;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
+import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -167,6 +168,18 @@ class GatewayRoutesTest {
 
         cluster.node("books", "", "d", "GET /books");
         await(gateway, "GET /books", "d");
+    }
+
+    @Test
+    void aServiceOfAnEarlierReleaseThatTakesGrpcIsReported() throws InterruptedException {
+        cluster.node("books", "", "b", "GET /books");
+        cluster.node("loans", "", "l", "gRPC /Loans/Lend");
+        try (var log = new LogLines(GatewayRoutes.class)) {
+            cluster.gateway(Map.of());
+
+            log.await("loans runs a release before 0.3.0");
+            assertThat(log.with("books runs")).isEmpty();
+        }
     }
 
     @Test
