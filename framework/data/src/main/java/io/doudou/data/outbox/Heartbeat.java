@@ -34,7 +34,7 @@ final class Heartbeat {
     void renew() {
         long now = ticker.now().toEpochMilli();
         if (Math.abs(now - ownMillis) >= INTERVAL.toMillis() && members.capacity() > 0) {
-            table.markServed(queue, now);
+            table.sql().urgently(() -> table.markServed(queue, now));
             ownMillis = now;
         }
     }

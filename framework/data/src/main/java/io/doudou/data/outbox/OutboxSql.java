@@ -54,11 +54,22 @@ record OutboxSql(Database database) {
 
     /** The column {@code topic}, compared exactly although the table may ignore case. */
     String exactTopic() {
-        return isMySql() ? "cast(convert([topic] using utf8mb4) as binary)" : "[topic]";
+        return database.dialect() == Dialect.MYSQL || database.dialect() == Dialect.MARIADB
+                ? "cast(convert([topic] using utf8mb4) as binary)"
+                : "[topic]";
     }
 
-    private boolean isMySql() {
-        return database.dialect() == Dialect.MYSQL || database.dialect() == Dialect.MARIADB;
+    /**
+     * Runs short work that keeps a claim alive, also while receivers hold all connections of the
+     * pool.
+     */
+    void urgently(Runnable work) {
+        Housekeeping.withReserve(
+                database,
+                () -> {
+                    work.run();
+                    return true;
+                });
     }
 
     /** The first column of the first row. */

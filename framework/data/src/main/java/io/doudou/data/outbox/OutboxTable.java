@@ -245,7 +245,7 @@ final class OutboxTable {
 
     /** Hides events from other processes for a while; call again before the lease expires. */
     void lease(Collection<Long> ids) {
-        setDue(ids, ticker.now().plus(LEASE));
+        sql.urgently(() -> setDue(ids, ticker.now().plus(LEASE)));
     }
 
     private void setDue(Collection<Long> ids, Instant due) {

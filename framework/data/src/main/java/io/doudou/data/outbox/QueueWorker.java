@@ -3,6 +3,7 @@ package io.doudou.data.outbox;
 import io.doudou.broker.DirectDelivery.Handled;
 import io.doudou.broker.DirectDelivery.Retry;
 import io.doudou.broker.DirectDelivery.Verdict;
+import io.doudou.data.Housekeeping;
 import io.doudou.fault.Unknown;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
@@ -121,8 +122,13 @@ final class QueueWorker {
         return timer.stall("the delivery to " + table.queue());
     }
 
+    /** Running tasks may hold all connections of the pool, while their claims must be renewed. */
     private Duration timedStep() {
-        return timer.time(this::step);
+        return timer.time(
+                () ->
+                        running.isEmpty()
+                                ? step()
+                                : Housekeeping.withReserve(table.sql().database(), this::step));
     }
 
     private Duration step() {

@@ -16,10 +16,12 @@ import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.Terms;
 import io.doudou.data.Bounded;
 import io.doudou.data.Database;
+import io.doudou.data.DatabaseOptions;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
+import io.doudou.option.Settings;
 import io.doudou.testkit.Messaging;
 
 import org.junit.jupiter.api.AutoClose;
@@ -33,6 +35,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 
 /** What the queues of an outbox do about outages, crashes and absent subscribers. */
 class QueueTroubleTest {
@@ -174,6 +177,40 @@ class QueueTroubleTest {
                 () -> program.queues("").isEmpty() && billing.status().failure().isPresent());
         assertThat(billing.backlog()).isOne();
         assertThat(billing.status().failure().orElseThrow()).contains("doudou events forget");
+    }
+
+    @Test
+    void theClaimOfATaskIsRenewedWhileItHoldsTheLastConnection() throws Exception {
+        program.outbox.close();
+        var settings =
+                Settings.none()
+                        .with(DatabaseOptions.URL, url)
+                        .with(DatabaseOptions.CONNECTIONS_MAX, 1);
+        var begun = new CountDownLatch(1);
+        var done = new CountDownLatch(1);
+        try (var database = Database.of(settings);
+                var outbox = Outbox.of(database, program.broker, program.clock)) {
+            Database.Action<InterruptedException> task =
+                    () -> {
+                        database.jooq().fetch("select 1");
+                        begun.countDown();
+                        assertThat(done.await(2, TimeUnit.MINUTES)).isTrue();
+                    };
+            program.broker.subscribe(
+                    "orders",
+                    _ -> database.transaction(task),
+                    BILLING.timeLimit(Duration.ofMinutes(2)));
+            outbox.publish("orders", Message.of("a1"));
+            Bounded.await(begun);
+            program.clock.skip(Duration.ofHours(1));
+            var renewed =
+                    "doudou_outbox_delivery where due_at > " + program.clock.now().toEpochMilli();
+            try {
+                eventually(() -> program.count(renewed) == 1);
+            } finally {
+                done.countDown();
+            }
+        }
     }
 
     @Test
