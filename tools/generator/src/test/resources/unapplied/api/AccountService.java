@@ -49,6 +49,7 @@ public interface AccountService extends Parent {
             @JsonProperty("tel") @JsonName("tel") String phone,
             @JsonIgnore @ReadOnly @WriteOnly @Nullable String hash,
             @HandledElsewhere(JsonIgnore.class) @JsonIgnore String forTheCache) {
+        @Override public String toString() { return "***"; }
         @JsonIgnore @AssertTrue public boolean isFine() { return true; }
     }
 
