@@ -1,16 +1,33 @@
 package api;
 
-import com.fasterxml.jackson.annotation.*;
-import io.doudou.service.*;
-import jakarta.annotation.security.*;
-import jakarta.validation.constraints.*;
-import org.springframework.security.access.prepost.PreAuthorize;
-import org.springframework.web.bind.annotation.*;
+import com.fasterxml.jackson.annotation.JacksonAnnotationsInside;
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonMerge;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.doudou.service.Get;
+import io.doudou.service.HandledElsewhere;
+import io.doudou.service.JsonName;
+import io.doudou.service.ReadOnly;
+import io.doudou.service.Service;
+import io.doudou.service.WriteOnly;
 import io.swagger.v3.oas.annotations.media.Schema;
-import jakarta.validation.*;
-import java.lang.annotation.*;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.Constraint;
+import jakarta.validation.ConstraintValidator;
+import jakarta.validation.ConstraintValidatorContext;
+import jakarta.validation.Valid;
+import jakarta.validation.constraints.AssertTrue;
+import jakarta.validation.constraints.Min;
+import jakarta.validation.constraints.NotNull;
+import jakarta.validation.constraints.Size;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Target;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.springframework.security.access.prepost.PreAuthorize;
+import org.springframework.web.bind.annotation.RequestHeader;
 
 @Service
 public interface AccountService extends Parent {

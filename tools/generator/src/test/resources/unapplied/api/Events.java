@@ -1,8 +1,8 @@
 package api;
 
-import com.fasterxml.jackson.annotation.*;
-import io.doudou.service.*;
-import jakarta.annotation.security.*;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.doudou.service.Topic;
+import jakarta.annotation.security.DenyAll;
 
 public interface Events {
     record Joined(@JsonIgnore String password) {} // ! @JsonIgnore

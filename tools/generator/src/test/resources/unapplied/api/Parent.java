@@ -1,9 +1,9 @@
 package api;
 
-import jakarta.annotation.security.*;
-import jakarta.validation.constraints.*;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.Min;
 import org.springframework.security.access.prepost.PreAuthorize;
-import org.springframework.web.bind.annotation.*;
+import org.springframework.web.bind.annotation.GetMapping;
 
 public interface Parent {
     @PreAuthorize("denyAll") String getInherited(); // ! @PreAuthorize

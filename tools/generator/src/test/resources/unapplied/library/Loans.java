@@ -1,9 +1,9 @@
 package library;
 
-import com.fasterxml.jackson.annotation.*;
-import io.doudou.service.*;
-import jakarta.annotation.security.*;
-import jakarta.validation.constraints.*;
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import io.doudou.service.Service;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.Min;
 import org.springframework.security.access.prepost.PreAuthorize;
 
 @Service

@@ -1,13 +1,15 @@
 package program;
 
-import io.doudou.service.*;
-import jakarta.annotation.security.*;
-import jakarta.validation.constraints.*;
-import org.springframework.security.access.prepost.PreAuthorize;
-import org.springframework.web.bind.annotation.*;
+import io.doudou.service.HandledElsewhere;
+import jakarta.annotation.security.RolesAllowed;
+import jakarta.validation.constraints.Min;
 import library.Loans;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.security.access.annotation.Secured;
+import org.springframework.security.access.prepost.PreAuthorize;
+import org.springframework.web.bind.annotation.DeleteMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
 
 interface Classes {
     @Secured("admin") class Plain implements Loans { // ! @Secured
