@@ -67,7 +67,7 @@ public final class ConsulOptions {
      * silently dead connections sooner, and costs more requests.
      */
     public static final Option<Duration> WATCH_WAIT =
-            Option.duration("GDD_CONSUL_WATCH_WAIT", Duration.ofMinutes(5))
+            Option.duration("GDD_CONSUL_WATCH_WAIT", Duration.ofSeconds(30))
                     .within(Duration.ofSeconds(1), Duration.ofMinutes(10));
 
     /**

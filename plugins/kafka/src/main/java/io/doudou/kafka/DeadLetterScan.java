@@ -33,6 +33,7 @@ final class DeadLetterScan {
     private final Predicate<Headers> isOwn;
     private final Visitor visitor;
     private final Map<TopicPartition, RemovedOffsets> uncommitted = new HashMap<>();
+    private final Map<TopicPartition, OffsetAndMetadata> committed = new HashMap<>();
     private long committedNanos;
     private boolean isStopped;
 
@@ -61,6 +62,10 @@ final class DeadLetterScan {
         }
         var info = cluster.topics().find(topic);
         var stored = cluster.offsets().committed(topic, group);
+        var backup = new RemovalBackup(cluster, topic, group);
+        if (!stored.keySet().containsAll(info.partitions())) {
+            backup.load().forEach(stored::putIfAbsent);
+        }
         try (var client = cluster.clients().consumer()) {
             for (var partition : info.partitions()) {
                 var offset = stored.getOrDefault(partition, new OffsetAndMetadata(0));
@@ -77,6 +82,7 @@ final class DeadLetterScan {
             throw cluster.requests().explained(failure, cluster.offsets().rights(topic, group));
         } finally {
             commit();
+            backup.save(committed);
         }
     }
 
@@ -128,6 +134,7 @@ final class DeadLetterScan {
             var offsets = new HashMap<TopicPartition, OffsetAndMetadata>();
             uncommitted.forEach((partition, removed) -> offsets.put(partition, removed.stored()));
             cluster.offsets().commit(topic, group, offsets);
+            committed.putAll(offsets);
             uncommitted.clear();
             committedNanos = cluster.ticker().nanos();
         }

@@ -198,6 +198,9 @@ final class DeadLetterTopic implements DeadLetterStore, AutoCloseable {
             var stored = cluster.offsets().committed(deadTopic, group);
             if (!stored.isEmpty()) {
                 cluster.offsets().commit(deadTopic, group, stored);
+                var backup = new RemovalBackup(cluster, deadTopic, group);
+                stored.entrySet().removeAll(backup.load().entrySet());
+                backup.save(stored);
             }
         } catch (ServiceException failure) {
             // A user without rights on the group has removed nothing.

@@ -5,11 +5,13 @@ import io.doudou.fault.Unreachable;
 import io.doudou.time.Ticker;
 
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.errors.AuthenticationException;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.InconsistentGroupProtocolException;
 import org.apache.kafka.common.errors.SslAuthenticationException;
+import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.jspecify.annotations.Nullable;
 
@@ -25,17 +27,24 @@ final class Requests implements AutoCloseable {
 
     private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
 
-    private final Admin admin;
+    private final Clients clients;
     private final String servers;
     private final Ticker ticker;
 
+    // Guarded by this.
+    private Admin admin;
+    private long createdNanos;
+    private boolean closed;
+
     Requests(Clients clients, Ticker ticker) {
+        this.clients = clients;
         this.admin = clients.admin();
+        this.createdNanos = ticker.nanos();
         this.servers = clients.servers();
         this.ticker = ticker;
     }
 
-    Admin admin() {
+    synchronized Admin admin() {
         return admin;
     }
 
@@ -53,10 +62,28 @@ final class Requests implements AutoCloseable {
         try {
             return future.get();
         } catch (ExecutionException failed) {
+            if (failed.getCause() instanceof TimeoutException) {
+                replaceAdmin();
+            }
             throw explained(failed.getCause() == null ? failed : failed.getCause(), rights);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new Cancelled("interrupted while waiting for Kafka", stopped);
+        }
+    }
+
+    /** The admin client keeps waiting on a connection whose first request is never answered. */
+    private synchronized void replaceAdmin() {
+        if (closed || ticker.nanos() - createdNanos < Clients.TIMEOUT.toNanos()) {
+            return;
+        }
+        createdNanos = ticker.nanos();
+        try {
+            var old = admin;
+            admin = clients.admin();
+            Thread.startVirtualThread(() -> old.close(Clients.TIMEOUT));
+        } catch (KafkaException unresolved) {
+            // The caller reports the outage, and the next timeout tries again.
         }
     }
 
@@ -121,7 +148,8 @@ final class Requests implements AutoCloseable {
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
+        closed = true;
         admin.close(Duration.ofSeconds(1));
     }
 }

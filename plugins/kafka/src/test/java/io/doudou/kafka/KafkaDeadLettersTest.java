@@ -169,6 +169,26 @@ class KafkaDeadLettersTest {
         }
     }
 
+    @Test
+    void removedDeadLettersStayRemovedWhenTheServersForgetTheirGroup() throws Exception {
+        try (var broker = broker(settings)) {
+            var billing =
+                    broker.subscribe(
+                            "orders", this::refuseBad, SubscriptionOptions.queue("billing"));
+            var letters = billing.deadLetters().orElseThrow();
+            other.send("orders", 0, "bad 1", "bad 2", "bad 3");
+            eventually(() -> letters.count() == 3);
+            letters.delete(letter -> !letter.text().equals("bad 2"));
+
+            other.admin()
+                    .deleteConsumerGroups(List.of(other.name("orders:billing:dead-letters")))
+                    .all()
+                    .get();
+
+            assertThat(letters.find(_ -> true, 10)).map(Message::text).containsExactly("bad 2");
+        }
+    }
+
     private static String failure(Subscription subscription) {
         return subscription.status().failure().orElse("");
     }

@@ -10,6 +10,7 @@ import io.doudou.testkit.FreePort;
 import io.doudou.testkit.JavaLauncher;
 import io.doudou.testkit.ServerProcess;
 import io.doudou.testkit.SmallDisk;
+import io.doudou.testkit.silence.SilentRelay;
 import io.doudou.time.Ticker;
 
 import org.apache.kafka.clients.admin.Admin;
@@ -46,7 +47,7 @@ final class KafkaServer implements AutoCloseable {
 
     /**
      * The first port needs no login and allows everything; the second requires a login, another a
-     * client certificate, and the last is behind a proxy.
+     * client certificate, and the last two are behind a proxy and a relay.
      */
     private static final String CONFIGURATION =
             """
@@ -54,9 +55,9 @@ final class KafkaServer implements AutoCloseable {
             node.id=1
             controller.quorum.voters=1@127.0.0.1:%3$d
             controller.listener.names=CONTROLLER
-            listeners=PLAINTEXT://127.0.0.1:%1$d,SASL_SSL://127.0.0.1:%2$d,CONTROLLER://127.0.0.1:%3$d,SSL://127.0.0.1:%6$d,PROXIED://127.0.0.1:%7$d
-            advertised.listeners=PLAINTEXT://127.0.0.1:%1$d,SASL_SSL://127.0.0.1:%2$d,SSL://127.0.0.1:%6$d,PROXIED://127.0.0.1:%8$d
-            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL,CONTROLLER:PLAINTEXT,SSL:SSL,PROXIED:PLAINTEXT
+            listeners=PLAINTEXT://127.0.0.1:%1$d,SASL_SSL://127.0.0.1:%2$d,CONTROLLER://127.0.0.1:%3$d,SSL://127.0.0.1:%6$d,PROXIED://127.0.0.1:%7$d,RELAYED://127.0.0.1:%9$d
+            advertised.listeners=PLAINTEXT://127.0.0.1:%1$d,SASL_SSL://127.0.0.1:%2$d,SSL://127.0.0.1:%6$d,PROXIED://127.0.0.1:%8$d,RELAYED://127.0.0.1:%10$d
+            listener.security.protocol.map=PLAINTEXT:PLAINTEXT,SASL_SSL:SASL_SSL,CONTROLLER:PLAINTEXT,SSL:SSL,PROXIED:PLAINTEXT,RELAYED:PLAINTEXT
             ssl.keystore.type=PEM
             ssl.keystore.location=%4$s/server.pem
             ssl.truststore.type=PEM
@@ -96,6 +97,8 @@ final class KafkaServer implements AutoCloseable {
     private final int securePort = FreePort.find();
     private final int certificatePort = FreePort.find();
     private final int proxyPort = FreePort.find();
+    private final int relayPort = FreePort.find();
+    private final int relayedPort = FreePort.find();
     private final MemberProxy proxy;
     private final Certificate certificate;
     private final Optional<SmallDisk> disk;
@@ -128,7 +131,9 @@ final class KafkaServer implements AutoCloseable {
                         SCRAM,
                         certificatePort,
                         proxiedPort,
-                        proxyPort));
+                        proxyPort,
+                        relayedPort,
+                        relayPort));
         Runtime.getRuntime().addShutdownHook(new Thread(this::close));
         process.run(
                 java("kafka.tools.StorageTool", "format", "-t", CLUSTER, "-c", configuration()));
@@ -217,6 +222,10 @@ final class KafkaServer implements AutoCloseable {
     /** The same for clients that {@link #proxy} can cut off. */
     Settings settingsThroughProxy() {
         return settings().with(KafkaOptions.SERVERS_ADDRESS, "127.0.0.1:" + proxyPort);
+    }
+
+    SilentRelay openRelay() throws IOException {
+        return new SilentRelay(relayPort, relayedPort);
     }
 
     MemberProxy proxy() {

@@ -45,6 +45,7 @@ final class MqttConnection implements AutoCloseable {
 
     private final String id;
     private final MqttConnectionOptions options;
+    private final List<String> servers;
     private final String address;
     private final String willTopic;
     private final long timeoutMillis;
@@ -52,6 +53,7 @@ final class MqttConnection implements AutoCloseable {
     private final Ticker ticker;
     private final Semaphore publishing = new Semaphore(PUBLISHING_MAX, true);
     private volatile MqttAsyncClient client;
+    private volatile boolean isClosed;
 
     private volatile ServerLimits limits = ServerLimits.NONE;
 
@@ -82,7 +84,7 @@ final class MqttConnection implements AutoCloseable {
             Listener listener,
             Ticker ticker) {
         this.ticker = ticker;
-        var servers =
+        this.servers =
                 PluginOptions.list(settings.get(MqttOptions.ADDRESS, PluginOptions.BROKER_ADDRESS))
                         .stream()
                         .map(MqttConnection::url)
@@ -205,10 +207,22 @@ final class MqttConnection implements AutoCloseable {
      * @throws IllegalArgumentException when the server refuses the login
      */
     synchronized void open() {
-        if (!client.isConnected()) {
-            limits =
-                    ServerLimits.of(
-                            run("connect", () -> client.connect(options)).getResponseProperties());
+        // The library would wait for a silent server without end, instead of trying the next.
+        for (int i = 0; i < servers.size() && !client.isConnected(); i++) {
+            options.setServerURIs(new String[] {servers.get(i)});
+            try {
+                limits =
+                        ServerLimits.of(
+                                run("connect", () -> client.connect(options))
+                                        .getResponseProperties());
+            } catch (Unreachable | IllegalArgumentException failure) {
+                if (!isClosed) {
+                    abort();
+                }
+                if (i == servers.size() - 1) {
+                    throw failure;
+                }
+            }
         }
     }
 
@@ -455,6 +469,7 @@ final class MqttConnection implements AutoCloseable {
      * @param isFinished whether its session ends, too; otherwise it counts as lost
      */
     void close(boolean isFinished) {
+        isClosed = true;
         var properties = new MqttProperties();
         var reason = MqttReturnCode.RETURN_CODE_DISCONNECT_WITH_WILL_MESSAGE;
         if (isFinished) {

@@ -41,6 +41,14 @@ record QueueTopics(String group, String topic) {
         return List.of(share + topic, share + requeueTopic(), willTopic("+"));
     }
 
+    /**
+     * A topic that all members subscribe to, so that the server tells whether there is one. They
+     * take an empty message there for a cleared will, and ignore it.
+     */
+    String presenceTopic() {
+        return willTopic("$members/present");
+    }
+
     /** The topic of a session's last will, which is retained while its member is lost. */
     String willTopic(String id) {
         return LOST + group + "/" + topic + "/" + id;

@@ -66,6 +66,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
     private final String endMark;
     private final String requeueTopic;
     private final List<String> filters;
+    private final Optional<String> presenceTopic;
     private final Optional<LostMembers> lostMembers;
     private final Duration timeout;
 
@@ -103,6 +104,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         var queue = options.queue().map(name -> QueueTopics.of(name, topic));
         this.requeueTopic = queue.map(QueueTopics::requeueTopic).orElse("");
         this.filters = queue.map(QueueTopics::filters).orElse(List.of(topic));
+        this.presenceTopic = queue.map(QueueTopics::presenceTopic);
         var store =
                 new RetainedDeadLetters(broker, settings, topic, options, ticker, office.random());
         this.deliveries =
@@ -188,6 +190,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
             openSession();
             connection.subscribe(List.of(endMark));
             connection.subscribe(filters);
+            presenceTopic.ifPresent(each -> connection.subscribeAtMostOnce(List.of(each)));
             connection.clearWill();
         } catch (RuntimeException failed) {
             connection.abort();
@@ -314,6 +317,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         try {
             deliveries.awaitIdle();
             requeueRemaining();
+            presenceTopic.ifPresent(this::warnIfLast);
         } finally {
             disconnect();
         }
@@ -355,6 +359,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
                 deliveries.leave(left(end));
             }
             var _ = ended.await(left(end).toNanos(), TimeUnit.NANOSECONDS);
+            presenceTopic.ifPresent(this::warnIfLast);
         } catch (ServiceException | IllegalArgumentException failure) {
             LOG.log(
                     Level.DEBUG,
@@ -366,6 +371,19 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         }
         deliveries.close(left(end));
         disconnect();
+    }
+
+    private void warnIfLast(String presence) {
+        connection.unsubscribe(List.of(presence));
+        if (!broker.send(presence, END)) {
+            LOG.log(
+                    Level.WARNING,
+                    "the last member of the queue {0} of {1} has ended, and MQTT keeps no messages"
+                            + " for it until another starts: start new members before stopping old"
+                            + " ones",
+                    options.queue().orElseThrow(),
+                    topic);
+        }
     }
 
     private Duration left(long end) {

@@ -14,6 +14,8 @@ import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
+import io.doudou.testkit.LogLines;
+import io.doudou.testkit.silence.SilentRelay;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -61,6 +63,38 @@ class MqttLossTest {
                         SubscriptionOptions.queue("a"));
                 eventually(TIMEOUT, () -> shared.containsAll(accepted));
             }
+        }
+    }
+
+    @Test
+    void theLastMemberOfAQueueWarnsWhenItEnds() throws Exception {
+        try (var server = MosquittoServer.start("allow_anonymous true");
+                var log = new LogLines(SessionSubscription.class);
+                var broker = open(server.settings())) {
+            var first = broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("ending"));
+            var last = broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("ending"));
+
+            first.close();
+            assertThat(log.with("queue ending")).isEmpty();
+            last.close();
+            assertThat(log.with("queue ending")).singleElement().asString().contains("last member");
+        }
+    }
+
+    @Test
+    void aServerThatNeverAnswersALoginIsPassedOver() throws Exception {
+        try (var server = MosquittoServer.start("allow_anonymous true");
+                var silent = new SilentRelay(server.port());
+                var broker =
+                        open(
+                                server.settings()
+                                        .with(
+                                                MqttOptions.ADDRESS,
+                                                silent.address() + ",127.0.0.1:" + server.port())
+                                        .with(MqttOptions.TIMEOUT, Duration.ofSeconds(1)))) {
+            silent.fallSilent();
+
+            eventually(TIMEOUT, () -> isPublished(broker, "orders", "1"));
         }
     }
 

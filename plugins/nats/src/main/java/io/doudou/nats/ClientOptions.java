@@ -38,6 +38,12 @@ final class ClientOptions {
                     "nonoresponders",
                     "outgoingqueue.discardwhenfull");
 
+    /** With the library's two minutes, a silent connection would last for six. */
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(4);
+
+    /** The most unanswered pings; the library counts running flushes among them. */
+    private static final int PINGS_MAX = 4;
+
     /** Properties with which the library makes its own TLS context. */
     private static final Set<String> OWN_TLS =
             Set.of("keyStore", "trustStore", "opentls", "ssl.context.factory.class");
@@ -55,6 +61,8 @@ final class ClientOptions {
                         .servers(servers.split("\\s*,\\s*"))
                         .connectionName("doudou-" + purpose)
                         .connectionTimeout(settings.get(NatsOptions.CONNECT_TIMEOUT))
+                        .pingInterval(PING_INTERVAL)
+                        .maxPingsOut(PINGS_MAX)
                         .maxReconnects(-1)
                         .reconnectWait(RETRY_PAUSE)
                         .reconnectJitter(RETRY_PAUSE);

@@ -14,6 +14,7 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Malformed;
+import io.doudou.testkit.LogLines;
 import io.nats.client.Connection;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.api.AckPolicy;
@@ -125,6 +126,17 @@ class NatsQueuesTest {
                 assertThat(progress.nextMessage(SOON)).as("a sign of progress").isNotNull();
             }
             mayEnd.countDown();
+        }
+    }
+
+    @Test
+    void aConsumerThatLimitsDeliveriesGetsAWarning() throws Exception {
+        addStream("ORDERS", "orders");
+        addConsumer(consumer("queue-billing").filterSubject("orders").maxDeliver(3));
+        try (var log = new LogLines(PullConsumer.class)) {
+            broker.subscribe("orders", _ -> {}, BILLING);
+
+            assertThat(log.with("queue-billing of orders has max_deliver")).isNotEmpty();
         }
     }
 

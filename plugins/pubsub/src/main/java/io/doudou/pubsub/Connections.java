@@ -28,7 +28,8 @@ record Connections(String address, ChannelCredentials security, CredentialsProvi
     /** Twice the largest batch of messages that Pub/Sub sends. */
     private static final int RESPONSE_BYTES_MAX = 20 << 20;
 
-    private static final long KEEP_ALIVE_SECONDS = 60;
+    private static final long KEEP_ALIVE_SECONDS = 30;
+    private static final long PING_TIMEOUT_SECONDS = 10;
 
     /**
      * Connections as the settings describe them.
@@ -61,6 +62,7 @@ record Connections(String address, ChannelCredentials security, CredentialsProvi
                 .disableServiceConfigLookUp()
                 .maxInboundMessageSize(RESPONSE_BYTES_MAX)
                 .keepAliveTime(KEEP_ALIVE_SECONDS, TimeUnit.SECONDS)
+                .keepAliveTimeout(PING_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .build();
     }
 

@@ -35,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.net.ConnectException;
 import java.net.UnknownHostException;
 import java.time.Duration;
@@ -53,6 +55,8 @@ import javax.net.ssl.SSLHandshakeException;
  * request times out. Thread-safe.
  */
 final class Requests implements AutoCloseable {
+
+    private static final Logger LOG = System.getLogger(PubsubBroker.class.getName());
 
     private static final Duration PAUSE = Duration.ofMillis(100);
 
@@ -87,11 +91,15 @@ final class Requests implements AutoCloseable {
     private final Duration timeout;
     private final Ticker ticker;
 
+    /** When the connection was begun, or has last responded. */
+    private volatile long aliveNanos;
+
     Requests(Connections connections, Duration timeout, Ticker ticker) {
         this.address = connections.address();
         this.channel = connections.open();
         this.timeout = timeout;
         this.ticker = ticker;
+        this.aliveNanos = ticker.nanos();
         var provider = Connections.provider(channel);
         try {
             var publishing =
@@ -174,13 +182,25 @@ final class Requests implements AutoCloseable {
         try {
             var isNew = isMissing(wanted.getName()) && create(wanted);
             if (!isNew) {
-                find(wanted.getName()).ifPresent(found -> requireTopic(found, wanted.getTopic()));
+                find(wanted.getName())
+                        .ifPresentOrElse(
+                                found -> requireTopic(found, wanted.getTopic()),
+                                () -> warnOfUnknownTopic(wanted));
             }
             requireReceivePermission(wanted.getName());
             return isNew;
         } catch (Refused refused) {
             throw refused.explained();
         }
+    }
+
+    private static void warnOfUnknownTopic(Subscription wanted) {
+        LOG.log(
+                Level.WARNING,
+                "Pub/Sub does not tell the topic of {0}, so its messages are taken for those of"
+                        + " {1}: give the account the role pubsub.viewer to have that checked",
+                wanted.getName(),
+                wanted.getTopic());
     }
 
     /** Compares only the ids, because a subscription may have its topic in another project. */
@@ -405,11 +425,14 @@ final class Requests implements AutoCloseable {
                             .withRetryableCodes(Set.of());
             var sent = method.futureCall(request, context);
             try {
-                return sent.get();
+                var response = sent.get();
+                aliveNanos = ticker.nanos();
+                return response;
             } catch (ExecutionException failed) {
                 var refused =
                         new Refused(
                                 resource, failed.getCause() == null ? failed : failed.getCause());
+                leaveIfSilent(refused);
                 if (!TRANSIENT.contains(refused.code)
                         || end - ticker.nanos() <= RETRY_TIME_MIN.toNanos()) {
                     throw refused;
@@ -420,6 +443,16 @@ final class Requests implements AutoCloseable {
                 sent.cancel(true);
                 throw interrupted(resource, stopped);
             }
+        }
+    }
+
+    /** The library waits without end for a server that accepts a connection and says nothing. */
+    private void leaveIfSilent(Refused refused) {
+        var now = ticker.nanos();
+        if (refused.code == StatusCode.Code.DEADLINE_EXCEEDED
+                && now - aliveNanos >= timeout.toNanos()) {
+            aliveNanos = now;
+            channel.enterIdle();
         }
     }
 

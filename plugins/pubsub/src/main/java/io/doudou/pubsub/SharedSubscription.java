@@ -28,6 +28,8 @@ import io.grpc.ManagedChannel;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -54,6 +56,9 @@ final class SharedSubscription implements Subscription {
 
     /** Pub/Sub does not confirm a stream: one counts as accepted when it has lasted so long. */
     private static final Duration ACCEPTED_AFTER = Duration.ofSeconds(2);
+
+    /** The least time that a stream gets to connect. */
+    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
 
     /** How often to check whether a stream is connected. */
     private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
@@ -305,12 +310,31 @@ final class SharedSubscription implements Subscription {
         if (state == ConnectivityState.READY) {
             hasConnected = true;
         }
+        if (state == ConnectivityState.CONNECTING) {
+            limitConnecting(channel, streamFailure);
+        }
         if (state == ConnectivityState.TRANSIENT_FAILURE) {
             streamFailure.fail(
                     new Unreachable("Pub/Sub at " + owner.connections().address() + " is down"));
         } else if (state != ConnectivityState.SHUTDOWN) {
             channel.notifyWhenStateChanged(state, () -> watch(channel, streamFailure));
         }
+    }
+
+    private void limitConnecting(ManagedChannel channel, StreamFailure streamFailure) {
+        var limit = Collections.max(List.of(CONNECT_TIMEOUT, owner.requests().timeLimit()));
+        var changed = new CompletableFuture<Boolean>();
+        channel.notifyWhenStateChanged(ConnectivityState.CONNECTING, () -> changed.complete(true));
+        var _ =
+                changed.orTimeout(limit.toNanos(), TimeUnit.NANOSECONDS)
+                        .exceptionally(
+                                _ -> {
+                                    streamFailure.fail(
+                                            new Unreachable(
+                                                    owner.requests()
+                                                            .timeoutMessage(names.name(), limit)));
+                                    return false;
+                                });
     }
 
     private static void stop(Subscriber subscriber) {

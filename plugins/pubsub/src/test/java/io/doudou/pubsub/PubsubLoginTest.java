@@ -170,6 +170,22 @@ class PubsubLoginTest {
     }
 
     @Test
+    void anExactQueueWhoseTopicCannotBeCheckedGetsAWarning() {
+        try (var broker = open(settings);
+                var log = new LogLines(PubsubBroker.class)) {
+            broker.subscribe("orders", _ -> {}, SubscriptionOptions.exactQueue("hidden")).close();
+            proxy.refuse(Status.PERMISSION_DENIED, "GetSubscription");
+
+            broker.subscribe("bills", _ -> {}, SubscriptionOptions.exactQueue("hidden"));
+
+            assertThat(log.with("subscriptions/hidden"))
+                    .first()
+                    .asString()
+                    .contains("topics/bills", "pubsub.viewer");
+        }
+    }
+
+    @Test
     void anAccountThatMayOnlyReceiveGoesOnAndKeepsAFailedMessageUntilItCanBeStored()
             throws Exception {
         try (var operator = open(settings)) {

@@ -3,15 +3,11 @@ package io.doudou.rabbitmq;
 import com.rabbitmq.client.ConnectionFactory;
 import com.rabbitmq.client.ConnectionFactoryConfigurator;
 import com.rabbitmq.client.DefaultSaslConfig;
-import com.rabbitmq.client.ExceptionHandler;
-import com.rabbitmq.client.impl.DefaultExceptionHandler;
 
 import io.doudou.option.Settings;
 import io.doudou.plugin.Trust;
 
 import java.io.IOException;
-import java.lang.System.Logger;
-import java.lang.System.Logger.Level;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,8 +18,6 @@ import java.util.regex.Pattern;
 
 /** Configures the client library from the settings: login, encryption, timeouts and properties. */
 final class ClientSettings {
-
-    private static final Logger LOG = System.getLogger(ClientSettings.class.getName());
 
     static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
 
@@ -58,22 +52,15 @@ final class ClientSettings {
         made.setShutdownTimeout(Math.toIntExact(CLOSE_TIMEOUT.toMillis()));
         made.setRequestedHeartbeat(Math.toIntExact(HEARTBEAT.toSeconds()));
         made.setChannelRpcTimeout(Math.toIntExact(REQUEST_TIMEOUT.toMillis()));
-        made.setExceptionHandler(quiet());
+
         made.setThreadFactory(task -> Thread.ofPlatform().daemon().name(name, 0).unstarted(task));
         setLogin(made, settings, first);
         setEncryption(made, settings, first);
         setProperties(made, settings.get(RabbitmqOptions.PROPERTIES));
+        var failures = new ConnectionFailures();
+        made.setExceptionHandler(failures);
+        made.setSocketConfigurator(made.getSocketConfigurator().andThen(failures::opened));
         return made;
-    }
-
-    /** The library would print failures that the users of the connection log themselves. */
-    private static ExceptionHandler quiet() {
-        return new DefaultExceptionHandler() {
-            @Override
-            protected void log(String message, Throwable failure) {
-                LOG.log(Level.DEBUG, message, failure);
-            }
-        };
     }
 
     private static void setLogin(ConnectionFactory made, Settings settings, ServerAddress first) {

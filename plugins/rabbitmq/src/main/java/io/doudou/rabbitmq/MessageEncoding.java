@@ -57,6 +57,9 @@ final class MessageEncoding {
                     "x-(delivery-count|acquired-count|death|(first|last)-death-\\w+)|"
                             + DeadLetterExchanges.STORE);
 
+    /** Lists that the server would refuse or misread if they came back to it as text. */
+    private static final Pattern SERVER_LISTS = Pattern.compile("CC|x-received-from|x-shovelled");
+
     private static final Pattern LINE_SPACE = Pattern.compile("[\\t\\r\\n]");
 
     private static final String ROUTING_KEY = "amqp_receivedRoutingKey";
@@ -226,7 +229,21 @@ final class MessageEncoding {
                 header.put(property.header(), text(value));
             }
         }
+        // These do not become properties again: a dead letter would expire, or be refused.
+        putReceived(header, "Expiration", properties.getExpiration());
+        putReceived(header, "UserId", properties.getUserId());
+        // Spring gives every message the priority 0.
+        if (!Objects.equals(properties.getPriority(), 0)) {
+            putReceived(header, "Priority", properties.getPriority());
+        }
         return header;
+    }
+
+    private static void putReceived(
+            Map<String, String> header, String name, @Nullable Object value) {
+        if (value != null) {
+            header.put("amqp_received" + name, text(value.toString()));
+        }
     }
 
     /** Gives a dead letter that the server has made the headers of one of ours. */
@@ -251,7 +268,7 @@ final class MessageEncoding {
                 : 0;
     }
 
-    /** The headers as strings; tables and lists are left out. */
+    /** The headers as strings; tables and lists as JSON. */
     private static Map<String, String> texts(
             BasicProperties properties, Function<LongString, String> decoder) {
         var result = new TreeMap<String, String>(String.CASE_INSENSITIVE_ORDER);
@@ -266,11 +283,12 @@ final class MessageEncoding {
                         case Date time -> time.toInstant().toString();
                         case Number number -> number.toString();
                         case Boolean flag -> flag.toString();
-                        case null, default -> null;
+                        case null -> null;
+                        default -> FieldJson.text(header.getValue());
                     };
             var name = Message.clean(header.getKey());
             if (value != null && !name.isBlank() && !SERVER_HEADERS.matcher(name).matches()) {
-                result.put(name, value);
+                result.put(SERVER_LISTS.matcher(name).matches() ? "amqp_" + name : name, value);
             }
         }
         return result;

@@ -5,6 +5,8 @@ import static io.doudou.testkit.Messaging.received;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.rabbitmq.client.AMQP.BasicProperties;
+
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Message;
 import io.doudou.broker.SubscriptionOptions;
@@ -177,5 +179,35 @@ class RabbitmqDeadLettersTest extends WithOtherProgram {
 
         assertThat(awaitDeadLetters(subscription, 1)).map(Message::text).containsExactly("bad");
         assertThat(other.messageCount(store)).isEqualTo(1);
+    }
+
+    @Test
+    void tablesListsAndAllPropertiesAreKept() throws Exception {
+        var billing =
+                broker(settings)
+                        .subscribe(
+                                "orders",
+                                WithOtherProgram::refuseBad,
+                                SubscriptionOptions.queue("billing"));
+        var properties =
+                new BasicProperties.Builder()
+                        .priority(5)
+                        .expiration("600000")
+                        .userId("guest")
+                        .headers(
+                                Map.of(
+                                        "route",
+                                        Map.of("hops", List.of(1, "b", true)),
+                                        "CC",
+                                        List.of("audit")));
+
+        other.basicPublish(exchange, "orders", properties.build(), Message.of("bad").body());
+
+        assertThat(awaitDeadLetters(billing, 1).getFirst().header())
+                .containsEntry("route", "{\"hops\":[1,\"b\",true]}")
+                .containsEntry("amqp_CC", "[\"audit\"]")
+                .containsEntry("amqp_receivedPriority", "5")
+                .containsEntry("amqp_receivedExpiration", "600000")
+                .containsEntry("amqp_receivedUserId", "guest");
     }
 }

@@ -56,6 +56,7 @@ public final class RedisBroker implements Broker {
     private final Workers workers;
     private final SubscriptionUpkeep upkeep;
     private final AbandonedQueues abandoned;
+    private final EvictionCheck eviction;
     private final Publishing publishing;
     private final Publishing toGroups;
     private final Courier.Office office;
@@ -80,6 +81,7 @@ public final class RedisBroker implements Broker {
         this.office = new Courier.Office(this::publishNow, ticker, random);
         this.upkeep = new SubscriptionUpkeep(subscriptions.open(), takeover, ticker, workers);
         this.abandoned = new AbandonedQueues(redis, this::stream, takeover, ticker, workers);
+        this.eviction = new EvictionCheck(redis, takeover, ticker, workers);
     }
 
     private static Map<String, String> foreignKeys(String pairs) {
@@ -238,6 +240,7 @@ public final class RedisBroker implements Broker {
     }
 
     private TopicStream stream(String topic) {
+        eviction.start();
         return new TopicStream(
                 redis, topic, Optional.ofNullable(foreignKeys.get(topic)), keptMax, takeover);
     }

@@ -24,6 +24,7 @@ import io.doudou.redis.stream.TopicStream;
 import io.doudou.redis.wire.Connection;
 import io.doudou.redis.wire.Redis;
 import io.doudou.redis.wire.Server;
+import io.doudou.testkit.LogLines;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.time.Ticker;
 
@@ -179,5 +180,24 @@ class TroubledServerTest {
 
     private static boolean isReceived(Broker broker, Set<String> got) {
         return isPublished(broker, "orders", "again") && got.contains("again");
+    }
+
+    @Test
+    void aServerThatEvictsIsNamedInTheLogAndInHealthUntilItStops() {
+        try (var cache =
+                        RedisServer.start(
+                                "--maxmemory", "50mb", "--maxmemory-policy", "allkeys-lru");
+                var log = new LogLines(RedisBroker.class);
+                var broker =
+                        BrokerOutageTest.broker(
+                                cache.settings().with(RedisOptions.TAKEOVER, Duration.ofSeconds(1)),
+                                1)) {
+            broker.publish("orders", Message.of("1"));
+
+            eventually(() -> isFailing(broker.workers(), "redis-eviction"));
+            cache.execute("CONFIG", "SET", "maxmemory-policy", "volatile-lru");
+            eventually(() -> !isFailing(broker.workers()));
+            assertThat(log.with("allkeys-lru")).singleElement().asString().contains("noeviction");
+        }
     }
 }

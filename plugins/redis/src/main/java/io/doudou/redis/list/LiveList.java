@@ -379,7 +379,7 @@ public final class LiveList implements AutoCloseable {
             listener.recovered();
             while (!closed) {
                 wakeUps.release();
-                connection.await();
+                connection.awaitMessage();
             }
         } catch (Refusal refusal) {
             // Changes are noticed at the next regular reading.

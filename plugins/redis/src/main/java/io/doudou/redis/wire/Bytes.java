@@ -15,6 +15,10 @@ final class Bytes {
     private byte[] bytes = new byte[INITIAL_CAPACITY];
     private int length;
 
+    int length() {
+        return length;
+    }
+
     void write(int value) {
         ensureCapacity(1);
         bytes[length++] = (byte) value;

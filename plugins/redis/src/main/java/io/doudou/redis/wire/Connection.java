@@ -5,10 +5,13 @@ import io.doudou.redis.option.Address;
 
 import java.io.IOException;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /**
  * A connection to a Redis server: sends commands, and reads their replies in the same order. Used
@@ -16,6 +19,16 @@ import java.util.Optional;
  * after an {@link IOException}.
  */
 public final class Connection implements AutoCloseable {
+
+    /** The kernel takes so much without waiting for the server. */
+    private static final int BUFFERED_BYTES = 8 << 10;
+
+    /**
+     * Writing gets the timeout once more for each of these, so that a slow network is no failure.
+     */
+    private static final int BYTES_PER_TIMEOUT = 1 << 20;
+
+    private static final Duration PING_INTERVAL = Duration.ofSeconds(5);
 
     private final Server server;
     private final Address address;
@@ -110,12 +123,56 @@ public final class Connection implements AutoCloseable {
     /** Sends commands whose replies are read later, or never. */
     public void send(List<Command> commands) throws IOException {
         commands.forEach(command -> command.write(out));
-        out.sendTo(socket.getOutputStream());
+        if (out.length() <= BUFFERED_BYTES) {
+            out.sendTo(socket.getOutputStream());
+        } else {
+            sendInTime();
+        }
     }
 
-    /** Waits for the next reply without a timeout; it may be an error reply. */
-    public Reply await() throws IOException {
-        return read(0);
+    /** A socket's timeout applies only to reading. */
+    private void sendInTime() throws IOException {
+        var sent = new CompletableFuture<Boolean>();
+        long millis = (1L + Math.ceilDiv(out.length(), BYTES_PER_TIMEOUT)) * server.timeoutMillis();
+        var _ =
+                sent.orTimeout(millis, TimeUnit.MILLISECONDS)
+                        .exceptionally(
+                                _ -> {
+                                    Thread.startVirtualThread(this::abort);
+                                    return false;
+                                });
+        try {
+            out.sendTo(socket.getOutputStream());
+        } catch (IOException failure) {
+            throw sent.isDone() ? new IOException("Write timed out", failure) : failure;
+        } finally {
+            sent.complete(true);
+        }
+    }
+
+    private void abort() {
+        try (socket) {
+            // Otherwise TLS waits for the blocked write, to send its closing alert.
+            socket.setSoLinger(true, 0);
+        } catch (IOException alreadyBroken) {
+            // The write fails either way.
+        }
+    }
+
+    /** Waits for the next message of a channel, as long as the server responds to pings. */
+    public void awaitMessage() throws IOException {
+        while (true) {
+            try {
+                read((int) PING_INTERVAL.toMillis());
+                return;
+            } catch (SocketTimeoutException quiet) {
+                var reply = execute(List.of(Command.of("PING"))).getFirst();
+                if (reply instanceof Reply.ArrayReply
+                        && !reply.list().getFirst().text().equals("pong")) {
+                    return;
+                }
+            }
+        }
     }
 
     /**

@@ -169,6 +169,7 @@ public final class Redis implements AutoCloseable {
                 return next.connection;
             }
             next.connection.close();
+            closeIdle();
         }
     }
 

@@ -1,0 +1,29 @@
+package io.doudou.etcd;
+
+import io.doudou.option.Settings;
+import io.doudou.testkit.silence.Silence;
+import io.doudou.testkit.silence.SilentRelay;
+import io.doudou.time.Ticker;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import java.net.URI;
+import java.util.Random;
+
+/** Connections fall silent without being closed. */
+@Tag("long")
+@Timeout(300)
+class EtcdSilenceTest {
+
+    @Test
+    void aRegistryGetsOverSilentConnections() throws Exception {
+        try (var server = EtcdServer.start();
+                var relay = new SilentRelay(URI.create(server.url()).getPort())) {
+            var settings = Settings.none().with(EtcdOptions.ADDRESS, relay.address());
+            Silence.checkRegistry(
+                    relay, () -> new EtcdRegistry(settings, Ticker.system(), new Random()));
+        }
+    }
+}
