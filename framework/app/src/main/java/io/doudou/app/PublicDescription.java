@@ -8,6 +8,7 @@ import io.doudou.codec.tree.TreeParser;
 import io.doudou.http.Access;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
+import io.doudou.http.dispatch.Endpoint;
 import io.doudou.http.dispatch.PublicDocument;
 import io.doudou.http.dispatch.ToolDocument;
 
@@ -85,6 +86,7 @@ record PublicDescription(
                 .putIfNotEmpty("procedure", procedurePath(route, owner))
                 .putIfNotEmpty("access", route.access().map(PublicDescription::rule).orElse(""))
                 .put("idempotent", route.isIdempotent())
+                .put("wholeBody", Endpoint.intake(route) == Endpoint.Intake.WHOLE)
                 .put("streaming", route.isStreaming());
     }
 

@@ -96,7 +96,7 @@ final class Assembly extends GatewayFeature {
                         new Random(),
                         parts.ticker());
         opened = new Opened(routes, login);
-        Router router = new TableRouter(routes, login, staticFolder);
+        Router router = new TableRouter(routes, login, staticFolder, parts.hasFilters());
         router = PublicTools.before(router, parts, routes, login);
         Forwarder.open(parts, routes.nodes(), router);
     }

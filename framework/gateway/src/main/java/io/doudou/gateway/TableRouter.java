@@ -34,6 +34,7 @@ final class TableRouter implements Router {
 
     private final GatewayRoutes routes;
     private final LoginRelay login;
+    private final boolean hasFilters;
     private final @Nullable Match files;
     private final Map<Key, Entry> entries = new ConcurrentHashMap<>();
 
@@ -44,7 +45,8 @@ final class TableRouter implements Router {
             String method,
             String pattern,
             Optional<Access> rule,
-            boolean hasFixedAddress) {
+            boolean hasFixedAddress,
+            boolean readsWhole) {
 
         /** Only of texts, which keep their hashes, because every request looks one up. */
         @Override
@@ -53,7 +55,12 @@ final class TableRouter implements Router {
         }
     }
 
-    TableRouter(GatewayRoutes routes, LoginRelay login, Optional<Path> staticFolder) {
+    TableRouter(
+            GatewayRoutes routes,
+            LoginRelay login,
+            Optional<Path> staticFolder,
+            boolean hasFilters) {
+        this.hasFilters = hasFilters;
         this.routes = routes;
         this.login = login;
         this.files = staticFolder.map(this::files).orElse(null);
@@ -100,7 +107,8 @@ final class TableRouter implements Router {
                         to.method(),
                         to.pattern(),
                         to.access(),
-                        !to.keepsHost());
+                        !to.keepsHost(),
+                        hasFilters && to.wholeBody());
         return new Match.Forward(
                 entry(key),
                 new Destination(
@@ -133,6 +141,7 @@ final class TableRouter implements Router {
                         key.pattern(),
                         Optional.of(login.access(key.rule())),
                         login.filter(key.service(), key.hasFixedAddress()));
+        entry = key.readsWhole() ? entry.readingWhole() : entry;
         return routes.limits()
                 .timeout(key.method(), key.pattern())
                 .map(entry::within)

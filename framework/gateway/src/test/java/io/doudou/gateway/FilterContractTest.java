@@ -5,6 +5,8 @@ import static io.doudou.http.Codecs.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.app.Application;
 import io.doudou.app.Procedures;
 import io.doudou.app.Streams;
@@ -33,11 +35,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.UnaryOperator;
+import java.util.zip.GZIPOutputStream;
 
 /** What a filter sees and changes is the same in a service and in a gateway. */
 class FilterContractTest {
@@ -240,6 +244,35 @@ class FilterContractTest {
             change(request -> request.without("X-Team"));
 
             assertThat(find("http")).endsWith("team=null");
+        }
+
+        @Test
+        void itSeesJsonAsBytesHoweverTheClientSendsIt() throws Exception {
+            var seen = new ConcurrentLinkedQueue<String>();
+            change(
+                    request -> {
+                        if (request.body() instanceof Body.Bytes bytes) {
+                            seen.add(new String(bytes.content(), UTF_8));
+                        }
+                        return request;
+                    });
+            var compressed = new ByteArrayOutputStream();
+            try (var gzip = new GZIPOutputStream(compressed)) {
+                gzip.write("\"Host\"".getBytes(UTF_8));
+            }
+
+            try (var client = new RawClient(URI.create(front.address()).getPort())) {
+                client.send(
+                                "POST /header HTTP/1.1\r\n"
+                                        + "Host: x\r\n"
+                                        + "Content-Type: application/json\r\n")
+                        .send("Content-Encoding: gzip\r\nTransfer-Encoding: chunked\r\n\r\n")
+                        .send(Integer.toHexString(compressed.size()) + "\r\n")
+                        .send(compressed.toByteArray())
+                        .send("\r\n0\r\n\r\n");
+                assertThat(client.readResponse().text()).isEqualTo("\"[x]\"");
+            }
+            assertThat(seen).containsExactly("\"Host\"");
         }
 
         @Test

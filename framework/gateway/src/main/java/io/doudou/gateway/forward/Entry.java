@@ -54,6 +54,17 @@ public final class Entry {
         return new Entry(route, OptionalLong.of(timeout.toNanos()));
     }
 
+    /**
+     * Returns a copy whose filters get each body in memory and decompressed, however it is sent.
+     */
+    public Entry readingWhole() {
+        return new Entry(route.consuming(MediaType.WHOLE), timeoutNanos);
+    }
+
+    boolean readsWhole() {
+        return route.consumes().orElse(null) == MediaType.WHOLE;
+    }
+
     /** Empty if the limit of the server applies. */
     OptionalLong timeoutNanos() {
         return timeoutNanos;

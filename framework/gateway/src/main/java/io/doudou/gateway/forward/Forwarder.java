@@ -140,7 +140,9 @@ public final class Forwarder implements Fallback {
                 filtered.route(),
                 forwarding,
                 filtered.watched(),
-                intake(head.headers(), kind, bodyBytes),
+                forward.entry().readsWhole()
+                        ? Endpoint.Intake.WHOLE
+                        : intake(head.headers(), kind, bodyBytes),
                 null,
                 true);
     }

@@ -32,6 +32,7 @@ public abstract class GatewayFeature implements Feature, Resource {
      *
      * @param logins empty if callers cannot log in
      * @param own the routes of the program
+     * @param hasFilters whether the program has added filters
      */
     public record Parts(
             Settings settings,
@@ -41,6 +42,7 @@ public abstract class GatewayFeature implements Feature, Resource {
             ServerParts server,
             List<LoginScheme> logins,
             List<Route> own,
+            boolean hasFilters,
             Ticker ticker) {}
 
     /** Whether a route of a management extension may be on the public port. */
@@ -84,6 +86,7 @@ public abstract class GatewayFeature implements Feature, Resource {
                             server,
                             plan.logins(),
                             plan.services().stream().flatMap(it -> it.list().stream()).toList(),
+                            !plan.filters().isEmpty(),
                             network.ticker()));
         }
 

@@ -62,6 +62,7 @@ record AnnouncedRoute(Claim claim, String mark, NodeChoice choice, NodeChoice so
                 target,
                 route.idempotent(),
                 route.streaming(),
+                route.wholeBody() && kind == Kind.HTTP,
                 mark,
                 "",
                 true,

@@ -113,7 +113,8 @@ record Description(long startedMillis, Map<String, Description.Part> services) {
                 hasGrpc ? path(route, "procedure") : "",
                 access(route.at("access").text()),
                 route.at("idempotent").isTrue(),
-                route.at("streaming").isTrue());
+                route.at("streaming").isTrue(),
+                route.at("wholeBody").isTrue());
     }
 
     /** A rule of a later release admits no caller. */

@@ -64,6 +64,7 @@ record PrefixRoute(Prefix prefix, Mount mount, NodeChoice choice, boolean keepsH
                 (path.isEmpty() ? "/" : path) + query,
                 kind != Kind.GRPC && IDEMPOTENT.contains(method),
                 false,
+                false,
                 prefix.has(Prefix.Word.ALL) ? ForwardedMark.ALL : ForwardedMark.PUBLIC,
                 prefix.isKept() ? "" : prefix.path(),
                 keepsHost,

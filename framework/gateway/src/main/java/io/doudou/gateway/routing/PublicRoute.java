@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param path with the root path; empty if only gRPC can call it
  * @param grpc the path of gRPC calls; empty if gRPC cannot call it
  * @param access the rule that the method declares; roles appear as {@link Access#LOGGED_IN}
+ * @param wholeBody whether the service reads a body completely before its filters run
  */
 public record PublicRoute(
         String name,
@@ -19,7 +20,8 @@ public record PublicRoute(
         String grpc,
         Optional<Access> access,
         boolean idempotent,
-        boolean streaming) {
+        boolean streaming,
+        boolean wholeBody) {
 
     private static final List<Optional<Access>> WEAKEST_FIRST =
             List.of(
@@ -38,6 +40,7 @@ public record PublicRoute(
                 grpc,
                 isStricter ? other.access : access,
                 idempotent && other.idempotent,
-                streaming || other.streaming);
+                streaming || other.streaming,
+                wholeBody || other.wholeBody);
     }
 }

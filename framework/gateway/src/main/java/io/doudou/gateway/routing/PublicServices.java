@@ -87,7 +87,8 @@ final class PublicServices {
                 grpc,
                 route.access(),
                 route.idempotent(),
-                route.streaming());
+                route.streaming(),
+                route.wholeBody());
     }
 
     private static List<Json> documents(Json all, List<PublicRoute> routes) {

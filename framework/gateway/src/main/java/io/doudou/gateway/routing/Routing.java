@@ -23,6 +23,7 @@ public sealed interface Routing {
      * @param pattern the path of the route, or the prefix with {@code /*}
      * @param access the rule that the method declares, without names of roles
      * @param target the path and query to send, still encoded
+     * @param wholeBody whether filters of the service get this request's body in memory
      * @param mark the value of {@link io.doudou.http.dispatch.ForwardedMark#HEADER}
      * @param strippedPrefix what was removed from the start of the path; often empty
      * @param keepsHost false for a fixed address, which expects its own name as {@code Host}
@@ -38,6 +39,7 @@ public sealed interface Routing {
             String target,
             boolean idempotent,
             boolean streaming,
+            boolean wholeBody,
             String mark,
             String strippedPrefix,
             boolean keepsHost,

@@ -51,7 +51,8 @@ public record Endpoint(
         FRAMES
     }
 
-    static Intake intake(Route route) {
+    /** How a server reads the bodies of a route. */
+    public static Intake intake(Route route) {
         return route.consumes().map(Endpoint::intake).orElse(Intake.DROPPED);
     }
 
