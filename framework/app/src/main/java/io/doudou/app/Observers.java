@@ -14,6 +14,7 @@ import io.doudou.option.Settings;
 import io.doudou.process.Resources;
 import io.doudou.time.Ticker;
 
+import java.time.Duration;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Optional;
@@ -26,6 +27,7 @@ final class Observers implements Feature {
 
     private final Optional<NodeRecorder> recorder;
     private volatile Optional<Tracing> tracing;
+    private volatile Optional<Runnable> endOfListening = Optional.empty();
 
     Observers(Plugins plugins, Settings settings, Ticker ticker) {
         this.recorder = plugins.managementExtensions().recorder(settings, ticker);
@@ -84,11 +86,17 @@ final class Observers implements Feature {
     /** Traces all routes but those of management, which are known only now. */
     @Override
     public void start(ServerPlan plan) {
+        endOfListening = recorder.flatMap(NodeRecorder::background).map(StepLog::listen);
         if (tracing.isPresent()) {
             var untraced = Collections.<Route>newSetFromMap(new IdentityHashMap<>());
             untraced.addAll(plan.managementRoutes());
             plan.trace(route -> untraced.contains(route) ? Optional.empty() : of(route));
         }
+    }
+
+    @Override
+    public void stop(Duration grace) {
+        endOfListening.ifPresent(Runnable::run);
     }
 
     /** The tracing of the requests of a route. */

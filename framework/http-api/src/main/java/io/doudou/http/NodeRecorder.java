@@ -3,6 +3,7 @@ package io.doudou.http;
 import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.broker.Receiver;
+import io.doudou.call.RecordedStep;
 import io.doudou.job.Job;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
@@ -77,4 +78,10 @@ public interface NodeRecorder extends Tracing {
     /** Notes how the nodes of a called service have changed; the registry knows why they left. */
     @Experimental
     default void noteNodes(List<Service> before, List<Service> now, Registry registry) {}
+
+    /** The step that takes the warnings outside of requests, deliveries and jobs. */
+    @Experimental
+    default Optional<RecordedStep> background() {
+        return Optional.empty();
+    }
 }

@@ -1,5 +1,7 @@
 package io.doudou.log4j;
 
+import io.doudou.logging.StepLog;
+
 import org.apache.logging.log4j.LogManager;
 import org.apache.logging.log4j.core.Appender;
 import org.apache.logging.log4j.core.LoggerContext;
@@ -102,7 +104,8 @@ record Log4j(LoggerContext context) {
                         .setInstant(instant(line.getInstant()))
                         .setContextData(ContextDataFactory.createContextData(call))
                         .build();
-        context.getConfiguration().getLoggerConfig(line.getLoggerName()).log(event);
+        StepLog.unrecorded(
+                () -> context.getConfiguration().getLoggerConfig(line.getLoggerName()).log(event));
     }
 
     private static MutableInstant instant(Instant time) {

@@ -1,7 +1,6 @@
 package io.doudou.log4j;
 
-import io.doudou.call.CallScope;
-import io.doudou.call.RecordedStep;
+import io.doudou.logging.StepLog;
 
 import org.apache.logging.log4j.core.LogEvent;
 import org.apache.logging.log4j.core.appender.AbstractAppender;
@@ -18,10 +17,10 @@ final class StepAppender extends AbstractAppender {
 
     @Override
     public void append(LogEvent event) {
-        var step = RecordedStep.of(CallScope.current());
-        if (step != null) {
+        int severity = Levels.of(event.getLevel()).intValue();
+        for (var step : StepLog.receivers(severity)) {
             step.log(
-                    Levels.of(event.getLevel()).intValue(),
+                    severity,
                     String.valueOf(event.getLoggerName()),
                     event.getMessage()::getFormattedMessage,
                     event.getThrown());

@@ -8,6 +8,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.LoggingEvent;
 import ch.qos.logback.core.Appender;
 
+import io.doudou.logging.StepLog;
+
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -101,7 +103,7 @@ record Logback(LoggerContext context) {
                         null);
         event.setInstant(line.getInstant());
         event.setMDCPropertyMap(call);
-        logger.callAppenders(event);
+        StepLog.unrecorded(() -> logger.callAppenders(event));
     }
 
     Buffers buffers() {

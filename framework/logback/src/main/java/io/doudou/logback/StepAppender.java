@@ -4,8 +4,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.core.UnsynchronizedAppenderBase;
 
-import io.doudou.call.CallScope;
-import io.doudou.call.RecordedStep;
+import io.doudou.logging.StepLog;
 
 /** An appender of Logback that passes log events to the recorded step in which they are logged. */
 final class StepAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
@@ -14,10 +13,10 @@ final class StepAppender extends UnsynchronizedAppenderBase<ILoggingEvent> {
 
     @Override
     protected void append(ILoggingEvent event) {
-        var step = RecordedStep.of(CallScope.current());
-        if (step != null) {
+        int severity = Levels.of(event.getLevel()).intValue();
+        for (var step : StepLog.receivers(severity)) {
             step.log(
-                    Levels.of(event.getLevel()).intValue(),
+                    severity,
                     event.getLoggerName(),
                     event::getFormattedMessage,
                     event.getThrowableProxy() instanceof ThrowableProxy proxy

@@ -7,13 +7,17 @@ import ch.qos.logback.classic.util.LogbackMDCAdapter;
 
 import io.doudou.call.CallScope;
 import io.doudou.call.RecordedStep;
+import io.doudou.logging.StepLog;
 
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.logging.LogRecord;
 import java.util.logging.StreamHandler;
 
 /** Lines of the library reach the recorded step in which they are logged, once. */
@@ -38,6 +42,29 @@ class StepAppenderTest {
                         });
 
         assertThat(step.list()).containsExactly("1000 com.shop.Orders sold 7");
+    }
+
+    @Test
+    void aWarningOutsideOfAStepReachesTheListenersUnlessTheJdksLogHasPassedItOn() {
+        var context = new LoggerContext();
+        context.setMDCAdapter(new LogbackMDCAdapter());
+        var library = new Logback(context);
+        library.writeTo(new StreamHandler());
+        var passedOn = new LogRecord(java.util.logging.Level.SEVERE, "again");
+        passedOn.setLoggerName("com.shop.Timer");
+        var listener = new Lines(new CopyOnWriteArrayList<>());
+        StepLog.install();
+        var end = StepLog.listen(listener);
+
+        context.getLogger("com.shop.Timer").info("tick");
+        context.getLogger("com.shop.Timer").warn("late");
+        library.write(passedOn, Map.of());
+        end.run();
+        context.getLogger("com.shop.Timer").warn("after the end");
+
+        assertThat(listener.list())
+                .filteredOn(line -> line.contains("Timer"))
+                .containsExactly("900 com.shop.Timer late");
     }
 
     private record Lines(List<String> list) implements RecordedStep {

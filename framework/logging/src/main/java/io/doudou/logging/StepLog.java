@@ -4,30 +4,72 @@ import io.doudou.call.CallScope;
 import io.doudou.call.RecordedStep;
 
 import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.logging.Handler;
+import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /**
- * Passes the lines of {@code java.util.logging} to the recorded step in which they are logged. Has
- * no state, so one serves all applications of the process.
+ * Passes the lines of {@code java.util.logging} to the recorded step in which they are logged. One
+ * serves all applications of the process.
  */
 public final class StepLog extends Handler {
+
+    private final List<RecordedStep> listeners = new CopyOnWriteArrayList<>();
 
     private StepLog() {}
 
     /** Adds the handler to the root logger, unless it is there. */
     public static synchronized void install() {
-        var root = Logger.getLogger("");
-        if (Arrays.stream(root.getHandlers()).noneMatch(StepLog.class::isInstance)) {
-            root.addHandler(new StepLog());
+        if (installed().isEmpty()) {
+            Logger.getLogger("").addHandler(new StepLog());
         }
+    }
+
+    /** Passes the warnings outside of any step to a listener, until the result is run. */
+    public static Runnable listen(RecordedStep listener) {
+        var handler = installed();
+        handler.ifPresent(each -> each.listeners.add(listener));
+        return () -> handler.ifPresent(each -> each.listeners.remove(listener));
+    }
+
+    /** The steps that get a line which this thread logs. */
+    public static List<RecordedStep> receivers(int severity) {
+        var step = RecordedStep.of(CallScope.current());
+        if (step != null) {
+            return List.of(step);
+        }
+        return severity < Level.WARNING.intValue()
+                ? List.of()
+                : installed().map(each -> List.copyOf(each.listeners)).orElse(List.of());
+    }
+
+    /**
+     * Hands a line that was recorded already to a library, whose appender must not record it again.
+     */
+    public static void unrecorded(Runnable write) {
+        new RecordedStep.Received("")
+                .in(CallScope.current())
+                .call(
+                        () -> {
+                            write.run();
+                            return write;
+                        });
+    }
+
+    private static Optional<StepLog> installed() {
+        return Arrays.stream(Logger.getLogger("").getHandlers())
+                .filter(StepLog.class::isInstance)
+                .map(StepLog.class::cast)
+                .findFirst();
     }
 
     @Override
     public void publish(LogRecord event) {
-        var step = RecordedStep.of(CallScope.current());
-        if (step != null) {
+        for (var step : receivers(event.getLevel().intValue())) {
             step.log(
                     event.getLevel().intValue(),
                     String.valueOf(event.getLoggerName()),

@@ -5,6 +5,8 @@ import static io.doudou.testkit.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
+import io.doudou.fault.Fault;
+import io.doudou.fault.Problem;
 import io.doudou.http.Call;
 import io.doudou.http.Handler;
 import io.doudou.http.Response;
@@ -174,5 +176,32 @@ class TraceTest {
     void membersAreListedWithAllTheirServices() {
         assertThat(doudou("cluster", "members", "--seed", SEED).output())
                 .contains(String.join(",", SERVICES));
+    }
+
+    @Test
+    void ofTwoRequestsWithOneIdTheRefusedOneIsExplainedAndTheOtherNamed() throws Exception {
+        Handler paging =
+                request -> {
+                    if (request.query().isEmpty()) {
+                        throw Fault.invalid(List.of(new Problem("size", "is required")));
+                    }
+                    return Response.noContent();
+                };
+        try (var node = node("GDD_STOP_DELAY", "0s").serve(service("pages", paging)).start();
+                var client = HttpClient.newHttpClient()) {
+            for (var target : List.of("/pages", "/pages?size=1")) {
+                var request = HttpRequest.newBuilder(URI.create(node.address() + target));
+                client.send(
+                        request.header("X-Request-ID", "twice").build(), BodyHandlers.discarding());
+            }
+
+            assertThat(doudou("trace", "twice", "--node", node.address()).output())
+                    .containsSubsequence(
+                            "GET /pages  400 request.invalid",
+                            "Cause: pages: GET /pages was refused",
+                            "size is required",
+                            "Another trace has this request id",
+                            "status 204");
+        }
     }
 }

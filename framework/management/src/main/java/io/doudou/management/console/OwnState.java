@@ -84,6 +84,9 @@ final class OwnState {
             var _ = metrics.get(waitMax);
         }
         json.put("jobs", jobs.stream().map(job -> job(job, isTrusted)).toList());
+        if (isTrusted) {
+            json.put("warnings", recording.warnings().stream().map(SpanJson::log).toList());
+        }
         return json.putAll(load());
     }
 

@@ -49,6 +49,7 @@ final class ServiceView {
                         nodes.answers().stream().map(this::node),
                         nodes.missing().stream().map(ServiceView::node));
         json.put("nodes", rows.sorted(Comparator.comparing(row -> row.at("node").text())).toList());
+        json.put("warnings", rows("warnings", "timeMicros", "level", "logger", "message"));
         json.put("versions", versions());
         json.put("methods", methods());
         json.put("callers", edges(edge -> edge.to.equals(id)));

@@ -77,7 +77,7 @@ final class SpanJson {
                 .putIfNotEmpty("stackTrace", failure.stackTrace());
     }
 
-    private static Json log(Span.Log line) {
+    static Json log(Span.Log line) {
         return Json.object()
                 .put("timeMicros", line.timeMicros())
                 .put("level", line.level())

@@ -21,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.regex.Pattern;
 
 /**
  * A span while it runs, and its compact form afterwards. Ids become text only when they are read.
@@ -29,21 +28,12 @@ import java.util.regex.Pattern;
  */
 final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
 
-    static final int LOG_CHARS_MAX = 1000;
-
     private static final int OWN_BYTES = 160;
-    private static final int LOG_BYTES = 64;
+
     private static final int SITE_BYTES = 64 + 4 * (48 + 2 * Texts.NAME_CHARS_MAX);
 
     /** A part that is nearly full still takes steps of this duration. */
     private static final long NOTABLE_NANOS = Duration.ofMillis(10).toNanos();
-
-    /** The framework, drivers and HTTP libraries log paths, headers, parameters and rows. */
-    private static final Pattern QUOTING_LOGGERS =
-            Pattern.compile(
-                    "(io\\.(doudou|netty)|com\\.mysql|jdk\\.httpclient|sun\\.net\\.www"
-                            + "|org\\.(apache\\.(hc|http)|h2|hibernate|jdbi|jooq|mariadb"
-                            + "|postgresql|sqlite))\\.");
 
     final Recorder recorder;
     final TracePart part;
@@ -84,13 +74,11 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
     private boolean hasChildren;
     private String faultCode = "";
     private Span.@Nullable Failure failure;
-    private @Nullable List<Line> lines;
+    private @Nullable List<LogLine> lines;
     private @Nullable Repeats repeats;
     private long droppedNanos;
     private int droppedSpans;
     private int droppedLines;
-
-    private record Line(long nanos, int severity, String logger, String message) {}
 
     /**
      * @param parent in the same part; null for its first span
@@ -166,36 +154,21 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
     @Override
     public void log(
             int severity, String logger, Supplier<String> message, @Nullable Throwable cause) {
-        if (QUOTING_LOGGERS.matcher(logger).lookingAt() || part.isEnded()) {
+        if (!LogLine.isRecorded(logger) || part.isEnded()) {
             return;
         }
-        var line = new Line(recorder.nanos(), severity, Texts.name(logger), text(message, cause));
-        int bytes = LOG_BYTES + Texts.bytes(line.logger()) + Texts.bytes(line.message());
+        var line = LogLine.of(recorder, severity, logger, message, cause);
         var isWarning = severity >= System.Logger.Level.WARNING.getSeverity();
         synchronized (part) {
             if (isEnded) {
                 return;
             }
-            if (part.reserve(bytes, isWarning, recorder.store())) {
+            if (part.reserve(line.bytes(), isWarning, recorder.store())) {
                 lines = lines == null ? new ArrayList<>(2) : lines;
                 lines.add(line);
             } else {
                 droppedLines++;
             }
-        }
-    }
-
-    private String text(Supplier<String> message, @Nullable Throwable cause) {
-        try {
-            if (cause == null) {
-                return Texts.message(message.get(), LOG_CHARS_MAX);
-            }
-            var failure = recorder.failures().of(cause, false);
-            var start =
-                    Texts.message(recorder.failures().without(cause, message.get()), LOG_CHARS_MAX);
-            return start + "\n" + failure.type() + ": " + failure.message();
-        } catch (RuntimeException broken) {
-            return "(the message cannot be formatted)";
         }
     }
 
@@ -420,7 +393,7 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
                 attributes(),
                 lines == null
                         ? List.of()
-                        : lines.stream().map(line -> read(line, originMicros)).toList(),
+                        : lines.stream().map(line -> line.read(originMicros)).toList(),
                 droppedSpans,
                 droppedLines);
     }
@@ -447,23 +420,5 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
         attributes.put("otel.trace_id", exportedTraceId);
         attributes.values().removeIf(String::isEmpty);
         return Collections.unmodifiableMap(attributes);
-    }
-
-    private static Span.Log read(Line line, long originMicros) {
-        return new Span.Log(
-                originMicros + line.nanos() / 1000,
-                level(line.severity()),
-                line.logger(),
-                line.message());
-    }
-
-    private static String level(int severity) {
-        if (severity >= System.Logger.Level.WARNING.getSeverity()) {
-            return severity >= System.Logger.Level.ERROR.getSeverity() ? "error" : "warn";
-        }
-        if (severity >= System.Logger.Level.INFO.getSeverity()) {
-            return "info";
-        }
-        return severity >= System.Logger.Level.DEBUG.getSeverity() ? "debug" : "trace";
     }
 }

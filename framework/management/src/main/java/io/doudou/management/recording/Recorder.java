@@ -59,6 +59,7 @@ public final class Recorder implements NodeRecorder {
     private final ProgramCode program = new ProgramCode();
     private final Failures failures = new Failures(program);
     private final NodeChanges changes = new NodeChanges();
+    private final BackgroundLog background = new BackgroundLog(this);
     private final LongAdder inFlight = new LongAdder();
     private final List<RecordedJob> jobs = new CopyOnWriteArrayList<>();
 
@@ -111,6 +112,11 @@ public final class Recorder implements NodeRecorder {
     @Override
     public void noteNodes(List<Service> before, List<Service> now, Registry registry) {
         changes.note(before, now, registry, micros(ticker.now()));
+    }
+
+    @Override
+    public Optional<RecordedStep> background() {
+        return Optional.of(background);
     }
 
     @Override
@@ -390,6 +396,10 @@ public final class Recorder implements NodeRecorder {
 
     NodeChanges changes() {
         return changes;
+    }
+
+    BackgroundLog backgroundLog() {
+        return background;
     }
 
     Sites sites() {

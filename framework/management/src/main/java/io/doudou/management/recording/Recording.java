@@ -166,6 +166,11 @@ public final class Recording {
         return new ServedService(name, List.copyOf(list));
     }
 
+    /** The latest warnings outside of requests, deliveries and jobs. */
+    public List<Span.Log> warnings() {
+        return recorder.map(on -> on.backgroundLog().read()).orElse(List.of());
+    }
+
     /** The jobs of this node. */
     public List<JobState> jobs() {
         return recorder.stream()

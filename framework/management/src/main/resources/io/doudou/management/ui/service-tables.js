@@ -1,13 +1,15 @@
 // The tables of a service's view. Each is left out if it has no rows.
 
 import { h } from "./dom.js";
-import { bytes, isoTime, number, percent, period } from "./format.js";
+import { bytes, isoTime, number, percent, period, time } from "./format.js";
 import { kindIcon } from "./map-drawing.js";
 import { listed, section, serviceLink, status, tag } from "./parts.js";
 import { href } from "./router.js";
 import { vertexOf } from "./system.js";
 import { table } from "./table.js";
 import { millis, TRAFFIC_COLUMNS } from "./traffic.js";
+
+const WARNINGS_MAX = 20;
 
 export function methods({ name: service, methods = [] }) {
   const traces = ({ name }) => h("a", { href: href("traces", "", { service, route: name }) }, name);
@@ -77,6 +79,16 @@ export function jobs({ name: service, jobs = [] }) {
     { title: "Runs", type: "number", cell: ({ runs }) => number(runs) },
     { title: "Failures", type: "number", cell: ({ failures }) => h("span", { class: failures > 0 && "bad" }, number(failures)) },
   ], jobs, ({ name, node }) => `${name} ${node}`));
+}
+
+export function warnings({ warnings = [] }) {
+  const latest = warnings.toSorted((one, other) => other.timeMicros - one.timeMicros).slice(0, WARNINGS_MAX);
+  return latest.length > 0 && section("Warnings outside of requests", table([
+    { title: "Time", type: "tight", cell: ({ timeMicros }) => time(timeMicros) },
+    { title: "Level", cell: ({ level }) => tag(level, level === "error" ? "bad" : "warning") },
+    { title: "Node", type: "tight", cell: ({ node }) => node },
+    { title: "Message", type: "code", cell: ({ message, logger }) => [message, h("small", null, logger)] },
+  ], latest, ({ node }) => node));
 }
 
 function lastRun({ lastStartAt, lastTraceId }) {

@@ -8,7 +8,7 @@ import { read } from "./live.js";
 import { heading, loaded, note, status } from "./parts.js";
 import { queues, revealDeadLetters } from "./queues.js";
 import { href, pageOf, search } from "./router.js";
-import { jobs, methods, neighbours, nodes, versions } from "./service-tables.js";
+import { jobs, methods, neighbours, nodes, versions, warnings } from "./service-tables.js";
 import { nodesOf, readSystem, services } from "./system.js";
 
 const REGISTRY_POLL_MILLIS = 10000;
@@ -30,6 +30,7 @@ export function draw({ name, query }) {
     neighbours(service),
     jobs(service),
     queues(service, query),
+    warnings(service),
   ]);
 }
 

@@ -10,8 +10,8 @@ import { millis } from "./traffic.js";
 
 const SHORT_LIST = 4;
 
-/** How many failed traces are searched for different failures. */
-const FAILURES_MAX = 50;
+/** How many traces are searched for different kinds. */
+const SEARCHED_MAX = 50;
 
 /** A list stands still while the reader is about to choose from it. */
 export function readTraces(query) {
@@ -20,9 +20,9 @@ export function readTraces(query) {
 
 /** The last failed, the slowest and the last refused traces that meet a filter. */
 export function shortTraceLists(filter) {
-  const failed = readTraces({ ...filter, kind: "failed", max: FAILURES_MAX });
-  const slow = readTraces({ ...filter, kind: "slow", max: SHORT_LIST });
-  const refused = readTraces({ ...filter, status: "4xx", max: FAILURES_MAX });
+  const failed = readTraces({ ...filter, kind: "failed", max: SEARCHED_MAX });
+  const slow = readTraces({ ...filter, kind: "slow", max: SEARCHED_MAX });
+  const refused = readTraces({ ...filter, status: "4xx", max: SEARCHED_MAX });
   if (failed.error?.status === 403) return loaded(failed);
   return [
     shortList(failed, "Failed", { ...filter, kind: "failed" }, "No request has failed."),

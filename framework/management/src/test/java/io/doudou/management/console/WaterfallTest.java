@@ -142,4 +142,14 @@ class WaterfallTest {
                                 span("3", "3", "sql", 2, 1)));
         assertThat(column(trace, "spans", "spanId")).containsExactly("1", "2", "3");
     }
+
+    @Test
+    void theTimeOfSpansThatWereNotKeptIsNotTheHandlers() {
+        var crowded = span("1", "", "server", 0, 100).put("droppedSpans", 202);
+        crowded.put("attributes", Json.object().put("droppedMicros", "90000"));
+
+        assertThat(trace(node("a", crowded)).at("cause", "message").text())
+                .startsWith("202 steps below")
+                .endsWith("90.0 of 100.0 ms");
+    }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.within;
 import io.doudou.call.SpanRecorder;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
+import io.doudou.fault.Problem;
 import io.doudou.option.Settings;
 import io.doudou.testkit.ManualTicker;
 
@@ -164,6 +165,88 @@ class RecorderLimitsTest {
             ticker.advance(Duration.ofSeconds(1));
         }
         assertThat(traffic(later).count()).isZero();
+    }
+
+    @Test
+    void theHistoryHasEachCallOnceForAnHour() {
+        for (int i = 1; i <= 300; i++) {
+            recorder.beginInProcess("stock", "Get" + i % 7).close();
+            ticker.advance(Duration.ofSeconds(10));
+            assertThat(callsInHistory()).isEqualTo(i);
+        }
+
+        ticker.advance(Duration.ofMinutes(30));
+        assertThat(callsInHistory()).as("those of 30 minutes, to a step").isBetween(177L, 180L);
+        ticker.advance(Duration.ofMinutes(31));
+        assertThat(callsInHistory()).isZero();
+    }
+
+    private long callsInHistory() {
+        return recorder.sites().history(Span.Kind.CALL, "stock", recorder.nanos()).values().stream()
+                .mapToLong(Traffic::count)
+                .sum();
+    }
+
+    @Test
+    void failuresAreCountedAlsoWhenTheirTracesAreGone() {
+        var failure = new IllegalStateException();
+        for (int i = 0; i < 2000; i++) {
+            run("work", span -> span.failed(failure));
+        }
+        ticker.advance(Duration.ofMinutes(10));
+        run("work", span -> span.failed(failure));
+        run("work", span -> span.failed(new ArithmeticException()));
+
+        assertThat(countsSince(Duration.ZERO)).containsExactly(2001L, 1L);
+        assertThat(countsSince(Duration.ofMinutes(5))).containsExactly(1L, 1L);
+    }
+
+    private List<Long> countsSince(Duration start) {
+        var query =
+                new TraceQuery(
+                        TraceQuery.View.FAILED, "", "", "", "", "", 9, start.toNanos() / 1000);
+        return new TraceSearch(query, 0)
+                .groups(recorder.store(), recorder.nanos()).stream()
+                        .map(FailureGroup::count)
+                        .toList();
+    }
+
+    @Test
+    void statementsThatAlternateInALoopAreOneSpanEach() {
+        var first =
+                run(
+                        "work",
+                        _ -> {
+                            for (int i = 0; i < 1000; i++) {
+                                try (var _ =
+                                        database.begin(
+                                                "select", Map.of("db.query.text", "c" + i % 2))) {
+                                    ticker.advance(Duration.ofMillis(1));
+                                }
+                            }
+                        });
+
+        assertThat(first.part.spans().stream().skip(1))
+                .hasSize(2)
+                .allSatisfy(
+                        span ->
+                                assertThat(span.read(0).attributes())
+                                        .containsEntry("runs", "500")
+                                        .containsEntry("totalMicros", "500000"));
+    }
+
+    @Test
+    void anInvalidFieldIsNamedWithoutItsValue() {
+        var problems =
+                List.of(
+                        new Problem("body.items[2].size", "must be at most 9, not 4111"),
+                        new Problem("iban", "must not be DE02"),
+                        new Problem("body.cards.4111111111", "is required"));
+
+        assertThat(Refusals.problems(Fault.invalid(problems)))
+                .isEqualTo(
+                        "body.items[2].size must be at most 9; iban is not valid; body.cards.* is"
+                            + " required");
     }
 
     private static Traffic traffic(Recorder node) {
