@@ -1,6 +1,7 @@
 /** Combines the framework's log with that of a program that uses Log4j 2. */
 module io.doudou.log4j {
     requires io.doudou.http;
+    requires io.doudou.logging;
     requires java.logging;
     // For the listener of changed configurations, which Log4j needs, too.
     requires static java.desktop;

@@ -1,6 +1,7 @@
 /** Combines the framework's log with that of a program that uses Logback. */
 module io.doudou.logback {
     requires io.doudou.http;
+    requires io.doudou.logging;
     // Optional: without them this module does nothing.
     requires static ch.qos.logback.classic;
     requires static ch.qos.logback.core;

@@ -3,7 +3,9 @@
 module io.doudou.logging {
     exports io.doudou.logging to
             io.doudou.app,
-            io.doudou.http.server;
+            io.doudou.http.server,
+            io.doudou.log4j,
+            io.doudou.logback;
 
     requires transitive io.doudou.core;
     requires transitive org.jspecify;

@@ -115,7 +115,7 @@ class CountedOutcomesTest {
             client.post(
                     1, RawHttp2.END_STREAM, "/Greeter/Chat", "content-type", "application/grpc");
 
-            eventually(() -> !api("traces?route=POST").at("traces").elements().isEmpty());
+            eventually(() -> !api("traces").at("traces").elements().isEmpty());
             assertThat(page("prometheus")).contains("status=\"" + status / 100 + "xx\"} 1\n");
             eventually(
                     () ->

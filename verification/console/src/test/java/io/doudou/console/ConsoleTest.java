@@ -141,7 +141,8 @@ class ConsoleTest {
         var evil = "</pre><img src=x onerror=\"window.evil=1\"><script>window.evil=1</script>";
         var trace = failedCheckout(evil);
         open("#/traces?kind=failed");
-        awaitText(linkTo(trace), "<img src=x");
+        awaitText(".traces " + linkTo(trace), "<img src=x");
+        awaitText("[aria-label='Kinds of failures']", "<img src=x");
         assertNoMarkup();
         browser.click(linkTo(trace));
         awaitText("#span .logs", "Booking a payment from account " + evil);

@@ -188,7 +188,7 @@ class OnCallTest {
         assertThat(
                         browser.eval(
                                 "[...document.querySelectorAll('.names b')].every(name =>"
-                                    + " name.scrollWidth <= name.clientWidth)"))
+                                        + " name.scrollWidth <= name.clientWidth)"))
                 .as("no name is cut off")
                 .isEqualTo("true");
         browser.screenshot(Path.of("target/screenshots/dead.png"));

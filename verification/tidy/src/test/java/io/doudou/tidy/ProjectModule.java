@@ -163,8 +163,8 @@ record ProjectModule(
                     onCore("telemetry")
                             .on("http-api")
                             .with("io.opentelemetry.api", "io.opentelemetry.context"),
-                    onCore("logback").on("app").with("ch.qos.logback", "org.slf4j"),
-                    onCore("log4j").on("app").with("org.apache.logging.log4j"),
+                    onCore("logback").on("app", "logging").with("ch.qos.logback", "org.slf4j"),
+                    onCore("log4j").on("app", "logging").with("org.apache.logging.log4j"),
                     onCore("testkit")
                             .with(
                                     "org.junit",

@@ -5,6 +5,7 @@ import io.doudou.management.recording.FailureGroup;
 
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,10 +38,16 @@ final class FailureGroups {
         var failing =
                 all.stream()
                         .filter(each -> each.at("failed").isTrue())
-                        .map(each -> Untrusted.name(each, "service"))
-                        .collect(Collectors.toSet());
+                        .collect(
+                                Collectors.toMap(
+                                        each ->
+                                                Untrusted.name(each, "service")
+                                                        + " "
+                                                        + Untrusted.name(each, "name"),
+                                        each -> Untrusted.count(each, "count"),
+                                        Long::sum));
         return all.stream()
-                .filter(each -> !failing.contains(Untrusted.name(each, "passedOnFrom")))
+                .filter(each -> !isExplained(each, failing))
                 .collect(
                         Collectors.groupingBy(
                                 each ->
@@ -56,6 +63,12 @@ final class FailureGroups {
                 .sorted(Comparator.comparingLong((Json row) -> -Untrusted.number(row, "count")))
                 .limit(GROUPS_MAX)
                 .toList();
+    }
+
+    /** Whether the called method reports most of these failures itself; its node may be gone. */
+    private static boolean isExplained(Json group, Map<String, Long> failuresByMethod) {
+        long own = failuresByMethod.getOrDefault(Untrusted.name(group, "passedOnFrom"), 0L);
+        return 2 * own > Untrusted.count(group, "count");
     }
 
     /** An older node counts nothing, so each trace that it has kept is one failure. */

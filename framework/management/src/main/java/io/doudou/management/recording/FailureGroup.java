@@ -6,7 +6,8 @@ package io.doudou.management.recording;
  * @param latest the last one that was kept
  * @param kind the same on all nodes for the same cause
  * @param line of the program; may be empty
- * @param passedOnFrom the service whose error response was the cause; else empty
+ * @param passedOnFrom the service and the method, with a space between them, whose error response
+ *     was the cause; else empty
  * @param firstMicros since 1970
  */
 public record FailureGroup(

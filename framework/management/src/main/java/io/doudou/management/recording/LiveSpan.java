@@ -227,6 +227,10 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
     private void describe(Throwable cause) {
         var kind = site.key().kind();
         var isCall = kind == Kind.CALL;
+        if (request != null && request.isCausedByClient(cause)) {
+            // The client has left in the middle of a stream.
+            return;
+        }
         if (cause instanceof Answered answered && kind == Kind.REQUEST) {
             describeFault(answered.fault());
         }

@@ -47,7 +47,7 @@ record TraceSearch(TraceQuery query, long originMicros) {
                 summary(part),
                 String.join(" ", type, key.name(), key.target()),
                 line,
-                isPassedOn ? key.target() : "",
+                isPassedOn ? key.target() + " " + key.name() : "",
                 count.failures(),
                 originMicros + count.firstNanos() / 1000);
     }

@@ -36,7 +36,7 @@ function options(element, format) {
     },
     hooks: { draw: [(chart) => drawMarks(chart, style)] },
     axes: [{
-      size: 22, space: 64, gap: 4, font: `11px ${style.fontFamily}`, ticks: { show: false }, grid: { show: false },
+      size: 26, space: 64, gap: 9, font: `11px ${style.fontFamily}`, ticks: { show: false }, grid: { show: false },
       stroke: () => style.caretColor, incrs: [60, 120, 300, 600, 900, 1800, 3600],
       values: (_, values) => values.map((at) => new Date(at * 1000).toLocaleTimeString("sv", { timeStyle: "short" })),
     }, {

@@ -7,7 +7,7 @@ import { isoTime, percent, rate } from "./format.js";
 import { read } from "./live.js";
 import { note, section, status, tag } from "./parts.js";
 import { table } from "./table.js";
-import { millis, trafficTiles } from "./traffic.js";
+import { hasErrors, millis, trafficTiles } from "./traffic.js";
 
 /** The field and format of each chart, in the order of the tiles. */
 const CHARTS = [["rate", rate], ["errorShare", percent], ["p99", millis]];
@@ -20,7 +20,7 @@ export function readHistory(service) {
 
 export function charts(vertex, { data = {}, error }) {
   return [
-    data.errorsFrom && h("div", { id: "since", key: "since" }, note("bad", incident(data))),
+    data.errorsFrom && h("div", { id: "since", key: "since" }, note(hasErrors(vertex) ? "bad" : "unknown", incident(data))),
     h("div", { class: "charts", key: "charts" }, trafficTiles(vertex).map(([title, value, tone], at) =>
       h("figure", { class: "card" },
         h("figcaption", null, title, h("b", { class: tone }, value)),
@@ -32,7 +32,8 @@ export function charts(vertex, { data = {}, error }) {
 }
 
 function incident({ errorsFrom, errorsUntil, errorsMayBeOlder }) {
-  return [h("b", null, `Errors since ${isoTime(errorsFrom)}${errorsMayBeOlder ? " or earlier" : ""}`), `, the last at about ${isoTime(errorsUntil)}.`];
+  const since = `Errors since ${isoTime(errorsFrom)}${errorsMayBeOlder ? " or earlier" : ""}`;
+  return [h("b", null, since), `, the last by ${isoTime(errorsUntil)}. These times are in steps of 30 s.`];
 }
 
 export function drawCharts({ data }) {

@@ -47,7 +47,7 @@ function row(span, isChosen, hue, marks, timeline) {
     onclick: () => replaceQuery({ span: span.spanId }),
   },
   h("span", { class: "what", title: `${span.service}: ${span.name}` },
-    h("span", { class: "who" }, icon(spanKind(span).picture), span.service),
+    h("span", { class: "who" }, icon(spanKind(span).picture), h("span", null, span.service)),
     h("span", { class: "name" }, verb(span), nameOf(span)),
     span.failed && h("span", { class: "bad", role: "img", "aria-label": "failed" }, icon("bad")), marks),
   timeline);

@@ -50,6 +50,32 @@ class MixedReleasesTest {
                 .contains("count=2", "atLeast=true");
     }
 
+    @Test
+    void aFailureThatWasPassedOnIsListedOnlyIfItsOriginDoesNotReportIt() {
+        var origin = group(1, "Report").put("service", "stock");
+        var passedOn =
+                List.of(
+                        group(2, "A").put("passedOnFrom", "stock Report"),
+                        group(3, "B").put("passedOnFrom", "stock Count"));
+        var answers =
+                List.of(
+                        node("a", "stock", Json.object().put("groups", List.of(origin))),
+                        node("b", "shop", Json.object().put("groups", passedOn)));
+
+        assertThat(FailureGroups.of(answers, 0))
+                .extracting(each -> each.at("name").text())
+                .containsExactlyInAnyOrder("Report", "B");
+    }
+
+    private static Json.Members group(long start, String method) {
+        return failed(start)
+                .copy()
+                .put("service", "shop")
+                .put("name", method)
+                .put("failed", true)
+                .put("count", 5);
+    }
+
     private static Json failed(long start) {
         return Json.object()
                 .put("traceId", "t" + start)

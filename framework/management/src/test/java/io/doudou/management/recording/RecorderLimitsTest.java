@@ -246,7 +246,7 @@ class RecorderLimitsTest {
         assertThat(Refusals.problems(Fault.invalid(problems)))
                 .isEqualTo(
                         "body.items[2].size must be at most 9; iban is not valid; body.cards.* is"
-                            + " required");
+                                + " required");
     }
 
     private static Traffic traffic(Recorder node) {

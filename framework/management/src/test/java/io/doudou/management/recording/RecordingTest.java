@@ -3,6 +3,7 @@ package io.doudou.management.recording;
 import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.doudou.app.Application;
@@ -14,10 +15,13 @@ import io.doudou.call.DatabaseSpans;
 import io.doudou.call.RecordedStep;
 import io.doudou.call.SpanRecorder;
 import io.doudou.call.Uninterruptible;
+import io.doudou.codec.JsonCodec;
+import io.doudou.codec.JsonReader;
 import io.doudou.fault.Fault;
 import io.doudou.health.Resource;
 import io.doudou.http.Call;
 import io.doudou.http.Handler;
+import io.doudou.http.MediaType;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -27,6 +31,7 @@ import io.doudou.job.Schedule;
 import io.doudou.management.recording.Span.Kind;
 import io.doudou.management.recording.TraceQuery.View;
 import io.doudou.option.Settings;
+import io.doudou.stream.Source;
 import io.doudou.testkit.ManualTicker;
 import io.doudou.time.Ticker;
 
@@ -39,6 +44,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
+import java.text.NumberFormat;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -46,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 
 /** Real applications record their requests, calls, events, jobs and statements. */
 class RecordingTest {
@@ -327,6 +334,56 @@ class RecordingTest {
         assertThat(steps).containsExactly(false);
         assertThat(recording.isOn()).isFalse();
         assertThat(recording.services().getFirst().methods()).hasSize(1);
+    }
+
+    @Test
+    void aStreamThatEndsWithAFaultIsCountedByItOnBothSides() throws Exception {
+        JsonCodec<Integer> numbers =
+                JsonCodec.of(JsonReader::intValue, (out, value) -> out.value((long) value));
+        Handler breaking =
+                request ->
+                        Response.items(
+                                request,
+                                numbers,
+                                Source.<Integer>of(
+                                        () ->
+                                                Stream.of(1, 0)
+                                                        .map(divisor -> 1 / divisor)
+                                                        .iterator()));
+        var stock =
+                application()
+                        .serve(
+                                Routes.of("stock", getClass())
+                                        .route(
+                                                Route.of("Watch", "GET", "/watch", breaking)
+                                                        .producing(MediaType.ITEMS)));
+        var ofStock = RecordingProbe.start(stock);
+        var shop = application("STOCK", stock.address());
+        var ofShop = RecordingProbe.start(shop.serve(service("shop", _ -> Response.noContent())));
+
+        try (var values = shop.client("stock").items(Call.of("Watch", "GET", "/watch"), numbers)) {
+            assertThat(values.next()).isEqualTo(1);
+            assertThat(catchThrowable(values::next)).isInstanceOf(Fault.class);
+        }
+
+        assertThat(ofShop.calls().getFirst().statuses()).isEqualTo(Map.of("5xx", 1L));
+        eventually(
+                () -> ofStock.services().getFirst().methods().getFirst().traffic().errors() == 1);
+    }
+
+    @Test
+    void aQueryValueReachesNoTraceThroughAnExceptionOfTheJdk() throws Exception {
+        Handler parsing =
+                request ->
+                        Response.of(NumberFormat.getInstance().parse(request.query()).intValue());
+        var app = application().serve(service("shop", parsing));
+        var recording = RecordingProbe.start(app);
+
+        get(app, "/shop/1?hunter2", "X-Request-ID", "r-4");
+
+        assertThat(recording.trace("r-4").toString())
+                .contains("ParseException", "RecordingTest.java")
+                .doesNotContain("hunter2");
     }
 
     private static void assertIsChain(List<Span> spans) {
