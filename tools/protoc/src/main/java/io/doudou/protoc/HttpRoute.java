@@ -70,7 +70,10 @@ record HttpRoute(String verb, String path, List<FieldDescriptor> variables, List
     }
 
     private static boolean isFlat(MethodDescriptor method) {
-        return method.getInputType().getFields().stream().allMatch(Types::isFlat);
+        var request = method.getInputType();
+        return request.getFields().isEmpty()
+                ? Types.isEmpty(request)
+                : request.getFields().stream().allMatch(Types::isFlat);
     }
 
     private static Optional<UnknownFieldSet> option(MethodDescriptor method) {
