@@ -21,10 +21,6 @@ final class Entry {
     private long sinceNanos;
     private @Nullable Suspicion suspicion;
 
-    // Cached snapshots, created on demand: member for applications, line for other members.
-    private @Nullable Member member;
-    private @Nullable NodeState nodeState;
-
     /** Probes since its last sign of life in which the member's machine refused a connection. */
     int refusals;
 
@@ -80,22 +76,12 @@ final class Entry {
     }
 
     Member member() {
-        var cached = member;
-        if (cached == null) {
-            cached = new Member(name, address, meta, versions, status, incarnation, sinceNanos);
-            member = cached;
-        }
-        return cached;
+        return new Member(name, address, meta, versions, status, incarnation, sinceNanos);
     }
 
     /** This member's state as it is sent to other members in a push/pull exchange. */
     NodeState nodeState() {
-        var cached = nodeState;
-        if (cached == null) {
-            cached = new NodeState(name, address, meta, incarnation, status, versions);
-            nodeState = cached;
-        }
-        return cached;
+        return new NodeState(name, address, meta, incarnation, status, versions);
     }
 
     /** The gossip message that announces this member as alive. */
@@ -109,26 +95,18 @@ final class Entry {
         meta = alive.meta();
         versions = alive.versions();
         incarnation = alive.incarnation();
-        forgetSnapshots();
     }
 
     void incarnation(long next) {
         incarnation = next;
-        forgetSnapshots();
     }
 
     void status(Status next, long nowNanos) {
         status = next;
         sinceNanos = nowNanos;
-        forgetSnapshots();
     }
 
     void suspicion(@Nullable Suspicion next) {
         suspicion = next;
-    }
-
-    private void forgetSnapshots() {
-        member = null;
-        nodeState = null;
     }
 }

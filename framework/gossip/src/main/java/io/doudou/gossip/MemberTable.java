@@ -26,6 +26,9 @@ final class MemberTable {
     // Below this many entries for each wanted member, shuffling is better than picking at random.
     private static final int PICKS_PER_WANTED = 3;
 
+    // A round of probes takes hours in a large cluster, too long for dead entries to stay.
+    private static final int PROBES_PER_DROP = 128;
+
     private final Map<String, Entry> byName = new HashMap<>();
     // If several names were seen at one address, the latest.
     private final Map<Address, Entry> byAddress = new HashMap<>();
@@ -37,6 +40,7 @@ final class MemberTable {
     private final long dropAfterNanos;
     private int probeIndex;
     private int gossipIndex;
+    private int probesSinceDrop;
 
     /**
      * @param ownName the entry that is never deleted
@@ -102,12 +106,15 @@ final class MemberTable {
     }
 
     /**
-     * The next member to probe that matches the filter. At the end of the order, old entries are
-     * deleted and the rest is shuffled.
+     * The next member to probe that matches the filter. At the end of the order, it is shuffled.
+     * Old entries are deleted then, and in a large table also on the way.
      *
      * @param forgotten receives each deleted entry
      */
     @Nullable Entry nextToProbe(long nowNanos, Predicate<Entry> filter, Consumer<Entry> forgotten) {
+        if (++probesSinceDrop >= PROBES_PER_DROP && present() < size()) {
+            drop(nowNanos, forgotten);
+        }
         for (int skipped = 0; skipped <= order.size(); skipped++) {
             if (probeIndex >= order.size()) {
                 drop(nowNanos, forgotten);
@@ -202,12 +209,15 @@ final class MemberTable {
     }
 
     private void drop(long nowNanos, Consumer<Entry> forgotten) {
+        probesSinceDrop = 0;
+        int probed = probeIndex;
         int kept = 0;
         for (int i = 0; i < order.size(); i++) {
             var entry = order.get(i);
             if (staysUntil(entry) >= nowNanos) {
                 order.set(kept++, entry);
             } else {
+                probeIndex -= i < probed ? 1 : 0;
                 remove(entry);
                 forgotten.accept(entry);
             }

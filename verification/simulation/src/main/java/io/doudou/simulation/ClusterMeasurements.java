@@ -5,6 +5,9 @@ import io.doudou.gossip.MemberEvent.MemberDied;
 import io.doudou.gossip.MemberEvent.MemberJoined;
 import io.doudou.gossip.MemberEvent.MemberLeft;
 import io.doudou.gossip.Profile;
+import io.doudou.gossip.wire.Bytes;
+import io.doudou.gossip.wire.NodeState;
+import io.doudou.gossip.wire.PushPull;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +30,12 @@ final class ClusterMeasurements {
     private static final int CURVE_POINTS = 2_000;
     private static final Duration FORMING = Duration.ofSeconds(30);
     private static final Duration FORMED_AT_LATEST = Duration.ofMinutes(4);
-    private static final Duration TEN_MINUTES = Duration.ofMinutes(10);
-    private static final Duration REST = Duration.ofMinutes(5);
+    private static final Duration SETTLING = Duration.ofMinutes(5);
+    private static final Duration REST_MIN = Duration.ofMinutes(5);
+
+    /** A larger cluster is formed at once, because simulating its joins would take hours. */
+    private static final int JOINING_MAX = 2_000;
+
     private static final Duration RECOVERY = Duration.ofSeconds(15);
     private static final Duration WATCH = Duration.ofSeconds(90);
     private static final Duration STEP = Duration.ofMillis(250);
@@ -58,11 +65,12 @@ final class ClusterMeasurements {
     }
 
     /**
-     * The first ten virtual minutes: the cluster forms, and then stays idle.
+     * The cluster forms, and then stays idle.
      *
      * @param formedSeconds from the end of the start phase until every member knew all others
-     * @param packetBytes UDP bytes per node and second, in the second half
+     * @param packetBytes UDP bytes per node and second, once it has settled
      * @param streamBytes TCP bytes, measured likewise
+     * @param heapBytes per node, without names and metadata, which the simulated nodes share
      * @param wallSeconds the elapsed real time
      * @param cpuSeconds the CPU time of all threads, including garbage collection
      */
@@ -70,6 +78,7 @@ final class ClusterMeasurements {
             double formedSeconds,
             double packetBytes,
             double streamBytes,
+            double heapBytes,
             long falseSuspicions,
             long falseDeaths,
             double wallSeconds,
@@ -98,20 +107,36 @@ final class ClusterMeasurements {
     private IdlePhase idle() {
         long began = System.nanoTime();
         double cpu = cpuSeconds();
-        double formed = form();
-        world.runUntil(TEN_MINUTES.minus(REST).toNanos());
+        long heap = heapBytes();
+        double formed = size > JOINING_MAX ? formAtOnce() : form();
+        world.runUntil(SETTLING.toNanos());
+        world.members().forEach(NodeProcess::resumeExchanges);
         long packets = world.packetBytes();
         long streams = world.streamBytes();
-        world.run(REST);
-        double perNodeSecond = size * (double) REST.toSeconds();
+        var rest = rest();
+        world.run(rest);
+        double perNodeSecond = size * (double) rest.toSeconds();
         return new IdlePhase(
                 formed,
                 (world.packetBytes() - packets) / perNodeSecond,
                 (world.streamBytes() - streams) / perNodeSecond,
+                (heapBytes() - heap) / (double) size,
                 world.checker().falseSuspicions(),
                 world.checker().falseDeaths(),
                 (System.nanoTime() - began) / (double) SECOND,
                 cpuSeconds() - cpu);
+    }
+
+    /** Whole periods of the full sync, which memberlist stretches with each doubling above 32. */
+    private Duration rest() {
+        int doublings = Integer.SIZE - Integer.numberOfLeadingZeros(size - 1);
+        var period = world.profile().pushPullInterval().multipliedBy(Math.max(1, doublings - 4));
+        return period.multipliedBy(Math.ceilDiv(REST_MIN.toNanos(), period.toNanos()));
+    }
+
+    private static long heapBytes() {
+        System.gc();
+        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
     private static double cpuSeconds() {
@@ -134,6 +159,24 @@ final class ClusterMeasurements {
             world.run(STEP);
         }
         return (world.nowNanos() - FORMING.toNanos()) / (double) SECOND;
+    }
+
+    private double formAtOnce() {
+        var states = new ArrayList<NodeState>();
+        while (nodes < size) {
+            var own = world.start("node-" + nodes++).membership().self();
+            states.add(
+                    new NodeState(
+                            own.name(),
+                            own.address(),
+                            own.meta(),
+                            own.incarnation(),
+                            own.status(),
+                            own.versions()));
+        }
+        var everyone = new PushPull(false, states, Bytes.NIL);
+        world.members().forEach(each -> each.adopt(0, everyone));
+        return 0;
     }
 
     private boolean isFormed() {

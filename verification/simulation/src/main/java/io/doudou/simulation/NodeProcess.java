@@ -13,11 +13,15 @@ import io.doudou.gossip.wire.Bytes;
 import io.doudou.gossip.wire.Dialect;
 import io.doudou.gossip.wire.Envelope;
 import io.doudou.gossip.wire.PacketCodec;
+import io.doudou.gossip.wire.PushPull;
 import io.doudou.gossip.wire.StreamMessage;
 import io.doudou.gossip.wire.Versions;
 import io.doudou.gossip.wire.WireLimits;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.SplittableRandom;
@@ -45,6 +49,8 @@ final class NodeProcess {
 
     private State state = State.RUNNING;
     private boolean leaving;
+    // While a cluster is formed at once: the response to the next exchange of states.
+    private @Nullable PushPull givenState;
     private long wakeAtNanos = Long.MAX_VALUE;
     // The time of a call of the membership, at which its packets are sent.
     private long nowNanos;
@@ -113,6 +119,16 @@ final class NodeProcess {
 
     void join(long now, Address with) {
         call(now, local -> membership.join(local, with));
+    }
+
+    /** Learns all members as from a seed, and exchanges no state until {@link #resumeExchanges}. */
+    void adopt(long now, PushPull everyone) {
+        givenState = everyone;
+        join(now, everyone.nodes().getFirst().address());
+    }
+
+    void resumeExchanges() {
+        givenState = null;
     }
 
     void leave(long now) {
@@ -226,6 +242,14 @@ final class NodeProcess {
 
         @Override
         public void open(long stream, Address to, StreamMessage message, long deadlineNanos) {
+            var given = givenState;
+            if (given != null && message instanceof PushPull) {
+                givenState = new PushPull(false, List.of(), Bytes.NIL);
+                world.at(
+                        nowNanos,
+                        now -> call(now, local -> membership.streamAnswered(local, stream, given)));
+                return;
+            }
             var deadline = virtual(deadlineNanos);
             var connection = new Connection(world, NodeProcess.this, stream, to, message, deadline);
             // A moment later, because a membership must not be called from within a call.

@@ -14,7 +14,7 @@ import java.util.Locale;
 final class Report {
 
     /** The memory of one entry of a member list, as measured with 1,000 nodes. */
-    private static final int ROW_BYTES = 320;
+    private static final int ROW_BYTES = 140;
 
     /** Memory for packets on their way, and for garbage collection. */
     private static final long SPARE_BYTES = 500_000_000L;
@@ -64,7 +64,7 @@ final class Report {
     }
 
     private static int repeats(int size) {
-        return size <= 100 ? 50 : 10;
+        return size <= 100 ? 50 : size <= 2_000 ? 10 : 3;
     }
 
     private void figures(int size, double loss) {
@@ -87,14 +87,15 @@ final class Report {
     private void printIdle(ClusterMeasurements.IdlePhase idle) {
         out.format("  converged %.2f s after the start phase%n", idle.formedSeconds());
         out.format(
-                "  ten virtual minutes took %.1f s, and %.1f s of CPU%n",
+                "  forming and resting took %.1f s, and %.1f s of CPU%n",
                 idle.wallSeconds(), idle.cpuSeconds());
         out.format(
-                "  in them %d false suspicions, %d false deaths%n",
+                "  meanwhile %d false suspicions, %d false deaths%n",
                 idle.falseSuspicions(), idle.falseDeaths());
         out.format(
                 "  at rest %.0f bytes of datagrams and %.0f of connections per node and second%n",
                 idle.packetBytes(), idle.streamBytes());
+        out.format("  %.0f KB of heap per node%n", idle.heapBytes() / 1024);
     }
 
     private void spread(String what, ClusterMeasurements.Spread spread) {
