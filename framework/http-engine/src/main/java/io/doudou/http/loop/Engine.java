@@ -9,6 +9,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.ServerChannel;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.util.concurrent.DefaultThreadFactory;
+import io.netty.util.internal.PlatformDependent;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -30,6 +31,12 @@ public final class Engine implements AutoCloseable {
     private static final int CORES = Runtime.getRuntime().availableProcessors();
 
     private static final long CLOSE_SECONDS_MAX = 10;
+
+    /**
+     * With a heap of up to 512 MB, Netty pools no large buffers, and each read of a large body
+     * allocates and frees direct memory. This much of it for each loop is enough to pool them.
+     */
+    private static final long POOLED_BYTES_PER_LOOP = 100L << 20;
 
     private final int loopCount;
     private final EventLoopGroup acceptors;
@@ -72,6 +79,9 @@ public final class Engine implements AutoCloseable {
     private static Engine start(int loopCount) {
         disableUnlessSet("io.netty.jfr.enabled", "false");
         disableUnlessSet("io.netty.leakDetection.level", "disabled");
+        if (PlatformDependent.maxDirectMemory() >= loopCount * POOLED_BYTES_PER_LOOP) {
+            disableUnlessSet("io.netty.allocator.lowMemory", "false");
+        }
         return new Engine(loopCount);
     }
 
