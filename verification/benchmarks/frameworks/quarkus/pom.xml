@@ -96,5 +96,22 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <id>shapes</id>
+      <build>
+        <directory>target/shapes</directory>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compileSourceRoots>
+                <root>${project.basedir}/src/main/java</root>
+                <root>${project.basedir}/src/shapes/java</root>
+              </compileSourceRoots>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -2,12 +2,14 @@ package io.doudou.benchmarks;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
 import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 
 /** The baseline's JSON, hand-written on the streaming parser, without validation or error paths. */
 final class BaselineJson {
@@ -42,25 +44,52 @@ final class BaselineJson {
 
     static User user(byte[] json) {
         try (var in = FACTORY.createParser(json)) {
-            long id = 0;
-            var name = "";
-            var email = "";
-            int age = 0;
             in.nextToken();
-            for (var field = in.nextFieldName(); field != null; field = in.nextFieldName()) {
-                in.nextToken();
-                switch (field) {
-                    case "id" -> id = in.getLongValue();
-                    case "name" -> name = in.getText();
-                    case "email" -> email = in.getText();
-                    case "age" -> age = in.getIntValue();
-                    default -> in.skipChildren();
-                }
-            }
-            return new User(id, name, email, age);
+            return user(in);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    static PageRet page(byte[] json) throws IOException {
+        try (var in = FACTORY.createParser(json)) {
+            var items = new ArrayList<User>();
+            int pageNo = 0;
+            long total = 0;
+            in.nextToken();
+            for (var name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
+                in.nextToken();
+                switch (name) {
+                    case "items" -> {
+                        while (in.nextToken() == JsonToken.START_OBJECT) {
+                            items.add(user(in));
+                        }
+                    }
+                    case "pageNo" -> pageNo = in.getIntValue();
+                    case "total" -> total = in.getLongValue();
+                    default -> in.skipChildren();
+                }
+            }
+            return new PageRet(items, pageNo, total);
+        }
+    }
+
+    private static User user(JsonParser in) throws IOException {
+        long id = 0;
+        var name = "";
+        var email = "";
+        int age = 0;
+        for (var field = in.nextFieldName(); field != null; field = in.nextFieldName()) {
+            in.nextToken();
+            switch (field) {
+                case "id" -> id = in.getLongValue();
+                case "name" -> name = in.getText();
+                case "email" -> email = in.getText();
+                case "age" -> age = in.getIntValue();
+                default -> in.skipChildren();
+            }
+        }
+        return new User(id, name, email, age);
     }
 
     static byte[] bytes(User user) {

@@ -9,6 +9,9 @@ import java.nio.charset.StandardCharsets;
  */
 record BenchRequest(String method, String path, String body) {
 
+    /** For a server that counts as ready once it accepts connections, such as one with TLS. */
+    static final BenchRequest NONE = new BenchRequest("", "", "");
+
     /** Asks for ten users, with a body of about a hundred bytes. */
     static BenchRequest postPage() {
         return new BenchRequest(

@@ -99,13 +99,7 @@ record GatewayBench(Plan plan, LoadGenerator generator, Report report) {
         var folder = Files.createTempDirectory("bench-gateway");
         try (var upstream = ServerProcess.start("baseline", Map.of());
                 var ours = doudou(upstream.address(), List.of());
-                var haproxy =
-                        configured(
-                                "haproxy",
-                                HAPROXY,
-                                "exec haproxy -db -f haproxy.in",
-                                folder,
-                                upstream);
+                var haproxy = haproxy("", folder, upstream);
                 var nginx =
                         configured(
                                 "nginx",
@@ -129,6 +123,17 @@ record GatewayBench(Plan plan, LoadGenerator generator, Report report) {
         }
     }
 
+    /** Starts HAProxy, with more words for its line {@code bind}. */
+    static ServerProcess haproxy(String bind, Path folder, ServerProcess upstream)
+            throws IOException {
+        return configured(
+                "haproxy",
+                HAPROXY.replace("${PORT}\"", "${PORT}\"" + bind),
+                "exec haproxy -db -f haproxy.in",
+                folder,
+                upstream);
+    }
+
     /**
      * Starts a proxy by a shell command in the folder, where its configuration is {@code NAME.in}.
      */
@@ -144,7 +149,7 @@ record GatewayBench(Plan plan, LoadGenerator generator, Report report) {
                         "-c",
                         "PATH=$PATH:/usr/sbin; cd \"$0\" && " + command,
                         folder.toString());
-        return ServerProcess.program(name, shell, Map.of(), BenchRequest.getUser());
+        return ServerProcess.program(name, shell, Map.of(), BenchRequest.NONE);
     }
 
     private static ServerProcess spring(ServerProcess upstream) {

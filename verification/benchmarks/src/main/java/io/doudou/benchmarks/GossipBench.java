@@ -30,6 +30,8 @@ record GossipBench(GossipPlan plan, Report report) {
         var bench = new GossipBench(GossipPlan.of(arguments), new Report());
         if (arguments.contains("--packets")) {
             bench.packets();
+        } else if (arguments.contains("--scale")) {
+            IsolatedNetwork.run(List.of("gossip-scale"), bench.report);
         } else {
             bench.members();
         }

@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 import java.util.logging.Level;
@@ -27,7 +28,9 @@ import java.util.logging.Logger;
 /**
  * The members of one cluster in this process, controlled by one command per line. Each command
  * prints one number: the value that it asks for, or the seconds until all members knew of its
- * change, infinite if they did not. {@code nodes.go} accepts the same commands.
+ * change, infinite if they did not. {@code nodes.go} accepts the same commands, except those for a
+ * cluster of several processes: {@code add COUNT HOST [SEED]}, {@code remove} and {@code see
+ * COUNT}.
  */
 final class GossipNodes {
 
@@ -72,6 +75,19 @@ final class GossipNodes {
             case "join" -> start(1);
             case "crash" -> all.removeLast().abandon();
             case "stop" -> stop();
+            case "add" -> {
+                for (int i = Integer.parseInt(words[1]); i > 0; i--) {
+                    start(words[2], words.length > 3 ? words[3] : "");
+                }
+                return all.size();
+            }
+            case "remove" -> {
+                all.removeLast().abandon();
+                return all.size();
+            }
+            case "see" -> {
+                return allSee(Integer.parseInt(words[1])) ? 1 : 0;
+            }
             case "port" -> {
                 return all.getFirst().self().address().port();
             }
@@ -92,18 +108,20 @@ final class GossipNodes {
 
     private void start(int count) {
         for (int i = 0; i < count; i++) {
-            start();
+            start("127.0.0.1", "");
         }
     }
 
-    private void start() {
-        var environment = new HashMap<>(NodeCluster.ON_LOOPBACK);
+    /**
+     * @param seed where the first member joins, if anywhere; the others join the first
+     */
+    private void start(String host, String seed) {
+        var environment = new HashMap<>(Map.of("GDD_MEM_HOST", host, "GDD_MEM_BIND", host));
         environment.put("GDD_MEM_PROFILE", profile);
-        environment.put("GDD_MEM_NAME", "node-" + number++);
-        if (!all.isEmpty()) {
-            var port = all.getFirst().self().address().port();
-            environment.put("GDD_MEM_SEED", "127.0.0.1:" + port);
-        }
+        environment.put("GDD_MEM_NAME", (seed.isEmpty() ? "node-" : "guest-") + number++);
+        environment.put(
+                "GDD_MEM_SEED",
+                all.isEmpty() ? seed : host + ":" + all.getFirst().self().address().port());
         var settings = Settings.load(new String[0], environment, Path.of("."));
         all.add(Cluster.with(settings).meta(meta).application(new Counting()).start());
     }
@@ -114,7 +132,7 @@ final class GossipNodes {
     }
 
     private boolean awaitAll(long endNanos) {
-        while (!all.stream().allMatch(this::seesAll)) {
+        while (!allSee(all.size())) {
             if (System.nanoTime() > endNanos) {
                 return false;
             }
@@ -123,8 +141,9 @@ final class GossipNodes {
         return true;
     }
 
-    private boolean seesAll(Cluster one) {
-        return one.members().stream().filter(Member::isPresent).count() == all.size();
+    private boolean allSee(int count) {
+        return all.stream()
+                .allMatch(one -> one.members().stream().filter(Member::isPresent).count() == count);
     }
 
     /** Bytes allocated by all threads since the process started, including ended threads. */

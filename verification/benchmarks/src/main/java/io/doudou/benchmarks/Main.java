@@ -13,12 +13,13 @@ import java.util.List;
  * <pre>{@code
  * bench http [--quick] [--only post,get,gateway,start]
  * bench gateway [--quick] [--only requests,open]
+ * bench shapes [--quick] [--only KIND]
  * bench fair [--quick]
  * bench carriers
  * bench frameworks [--quick] [--only start,requests]
  * bench overload [--quick] [--only computed,pooled,forwarded,chain,spring]
  * bench console [--quick] [--only cpu,memory]
- * bench gossip [--quick] [--packets]
+ * bench gossip [--quick] [--packets|--scale]
  * bench rpc [--quick] [--only front,caller,memory,kill,stream,selection,broker,network]
  * bench systems [--quick] [--only PART]
  * bench kill [KILL|TERM|INT|rolling]
@@ -37,6 +38,9 @@ final class Main {
         switch (args.length == 0 ? "" : args[0]) {
             case "bench" -> bench(Arrays.asList(rest));
             case "users" -> users(rest);
+            case "shapes" ->
+                    Application.from(rest).serve(ShapesServiceRoutes.of(new ShapesServer())).run();
+            case "gossip-scale" -> GossipScale.run();
             case "member" -> KilledMember.serve(rest);
             case "gateway" -> gateway(rest);
             case "front" -> front(rest);
@@ -77,6 +81,7 @@ final class Main {
         switch (arguments.isEmpty() ? "" : arguments.getFirst()) {
             case "http" -> Bench.run(arguments);
             case "gateway" -> GatewayBench.run(arguments);
+            case "shapes" -> ShapesBench.run(arguments);
             case "carriers" -> SchedulerWakeUp.run(arguments);
             case "fair" -> FairBench.run(arguments);
             case "frameworks" -> FrameworksBench.run(arguments);
@@ -142,7 +147,7 @@ final class Main {
     private static void exitWithUsage() {
         System.err.println(
                 "usage: bench"
-                    + " http|gateway|fair|carriers|frameworks|overload|console|gossip|rpc|systems"
+                    + " http|gateway|shapes|fair|carriers|frameworks|overload|console|gossip|rpc|systems"
                     + " [--quick], bench gossip --packets, bench kill KILL|TERM|INT|rolling, bench"
                     + " soak, or a server: users, gateway, front, heavy, limited, feed, baseline,"
                     + " baseline-gateway, baseline-grpc, each with --port");

@@ -91,7 +91,7 @@ record NodesProcess(String name, Process process) implements AutoCloseable {
     long networkBytes() {
         try (var lines = Files.lines(Path.of("/proc/" + process.pid() + "/net/dev"))) {
             return lines.map(String::strip)
-                    .filter(line -> line.startsWith("lo:"))
+                    .filter(line -> line.contains(":"))
                     .mapToLong(line -> Long.parseLong(line.split("[: ]+")[1]))
                     .sum();
         } catch (IOException failure) {

@@ -189,6 +189,9 @@ record ServerProcess(Process process, int port, Path log, Duration startTime)
     /** Polls over a plain socket, so as not to take CPU time from the starting server. */
     private static boolean isReady(int port, BenchRequest request) {
         try (var socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            if (request.equals(BenchRequest.NONE)) {
+                return true;
+            }
             socket.getOutputStream().write(request.bytes(port));
             var status = socket.getInputStream().readNBytes(OK.length);
             return Arrays.equals(status, OK);

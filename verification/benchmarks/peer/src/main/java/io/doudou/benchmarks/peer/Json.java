@@ -22,6 +22,7 @@ final class Json {
                     .build();
 
     static final ObjectReader PAGE_QUERY = MAPPER.readerFor(PageQuery.class);
+    static final ObjectReader EXCHANGE = MAPPER.readerFor(UserServer.Exchange.class);
     static final ObjectReader USER = MAPPER.readerFor(User.class);
     static final ObjectWriter USER_OUT = MAPPER.writerFor(User.class);
     static final ObjectWriter PAGE_OUT = MAPPER.writerFor(PageRet.class);

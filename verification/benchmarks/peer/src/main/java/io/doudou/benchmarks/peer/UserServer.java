@@ -3,11 +3,14 @@ package io.doudou.benchmarks.peer;
 import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.net.PemKeyCertOptions;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import io.vertx.ext.web.handler.BodyHandler;
 
 import java.util.ArrayList;
+import java.util.List;
 
 /** The user service: its routes, with synthetic users. */
 final class UserServer extends VerticleBase {
@@ -30,9 +33,37 @@ final class UserServer extends VerticleBase {
         router.post("/page/users")
                 .handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
                 .handler(UserServer::pageUsers);
+        router.post("/exchange")
+                .handler(BodyHandler.create(false).setBodyLimit(BODY_BYTES_MAX))
+                .handler(UserServer::exchange);
         router.get("/metrics").handler(context -> context.end(registry.scrape()));
         router.route().failureHandler(Json::fail);
-        return vertx.createHttpServer().requestHandler(router).listen(port, "127.0.0.1");
+        return vertx.createHttpServer(options()).requestHandler(router).listen(port, "127.0.0.1");
+    }
+
+    /** With TLS if {@code CERTIFICATE} names a file, whose key is beside it. */
+    private static HttpServerOptions options() {
+        var file = System.getenv("CERTIFICATE");
+        var options = new HttpServerOptions();
+        return file == null
+                ? options
+                : options.setSsl(true)
+                        .setUseAlpn(true)
+                        .setKeyCertOptions(
+                                new PemKeyCertOptions()
+                                        .setCertPath(file)
+                                        .setKeyPath(file + ".key"));
+    }
+
+    record Exchange(List<User> users, int size) {}
+
+    private static void exchange(RoutingContext context) {
+        Exchange exchange = Json.read(Json.EXCHANGE, context.body().buffer());
+        var items = new ArrayList<User>(exchange.size());
+        for (int i = 0; i < exchange.size(); i++) {
+            items.add(user(i));
+        }
+        Json.send(context, Json.PAGE_OUT, new PageRet(items, 0, exchange.users().size()));
     }
 
     private static void getUser(RoutingContext context) {
