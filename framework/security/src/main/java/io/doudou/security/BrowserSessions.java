@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** Leads browsers through login and logout, and identifies users by their cookies. Thread-safe. */
@@ -44,6 +45,7 @@ final class BrowserSessions {
     private final SessionRefresher refresher;
     private final SameSite sites;
     private final String afterLogout;
+    private final AtomicBoolean hasWarnedOfLogout = new AtomicBoolean();
 
     BrowserSessions(Settings settings, Issuer issuer, Ticker ticker) {
         var random = new SecureRandom();
@@ -200,7 +202,14 @@ final class BrowserSessions {
 
     private void revoke(Session session) {
         try {
-            flow.revoke(session);
+            if (!flow.revoke(session) && !hasWarnedOfLogout.getAndSet(true)) {
+                LOG.log(
+                        Level.WARNING,
+                        "a logout holds only on this node, because the issuer gave no refresh token"
+                            + " or cannot revoke it: other nodes accept a copy of the cookie for up"
+                            + " to {0}; shorten that if there are several nodes",
+                        LoginOptions.BROWSER_SESSION.key());
+            }
         } catch (IOException failure) {
             LOG.log(Level.WARNING, "a refresh token is not revoked: {0}", failure.getMessage());
         }

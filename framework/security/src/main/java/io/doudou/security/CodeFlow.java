@@ -139,14 +139,20 @@ final class CodeFlow {
         }
     }
 
-    /** Revokes the refresh token (RFC 7009), so that no copy of the session can be refreshed. */
-    void revoke(Session session) throws IOException {
+    /**
+     * Revokes the refresh token (RFC 7009), so that no copy of the session can be refreshed.
+     *
+     * @return whether that has happened
+     */
+    boolean revoke(Session session) throws IOException {
         var token = session.tokens().refresh();
         var endpoint = issuer.optionalEndpoint("revocation_endpoint");
         if (!token.isEmpty() && endpoint.isPresent()) {
             var form = Map.of("token", token, "token_type_hint", "refresh_token");
             issuer.connection().send(endpoint.get(), client(), form);
+            return true;
         }
+        return false;
     }
 
     /** The address that ends the user's session at the issuer, if that has one. */

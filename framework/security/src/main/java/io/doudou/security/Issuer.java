@@ -1,5 +1,7 @@
 package io.doudou.security;
 
+import static java.util.Objects.requireNonNull;
+
 import com.nimbusds.jose.jwk.JWKSet;
 
 import io.doudou.fault.Fault;
@@ -42,7 +44,10 @@ final class Issuer implements Resource {
 
     private static final Logger LOG = System.getLogger(Issuer.class.getName());
 
-    private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration REFRESH_INTERVAL = Duration.ofMinutes(4);
+
+    /** Older keys are not used before the issuer was asked, which may have removed one. */
+    private static final Duration AGE_MAX = Duration.ofMinutes(5);
 
     /** How many times in a row tokens with unknown keys can make this program fetch the key set. */
     private static final int FETCH_BURST = 5;
@@ -102,7 +107,7 @@ final class Issuer implements Resource {
     }
 
     /**
-     * The known keys. An old set is fetched again in the background.
+     * The known keys. An old set is fetched again in the background, and an outdated one at once.
      *
      * @throws IOException when the issuer has never responded
      */
@@ -111,11 +116,35 @@ final class Issuer implements Resource {
         if (current == null) {
             return firstKeys();
         }
+        if (isOutdated(current)) {
+            return renewed(current);
+        }
         if (ticker.nanos() - current.nanos() > REFRESH_INTERVAL.toNanos()
                 && refreshing.compareAndSet(false, true)) {
             new Refresh().worker.start();
         }
         return current.keys();
+    }
+
+    private boolean isOutdated(CachedKeys keys) {
+        return ticker.nanos() - keys.nanos() > AGE_MAX.toNanos();
+    }
+
+    private JWKSet renewed(CachedKeys outdated) throws IOException {
+        try {
+            return withFetchLock(
+                    () -> {
+                        if (isOutdated(requireNonNull(cached))) {
+                            fetchOrKeep();
+                        }
+                        return requireNonNull(cached).keys();
+                    });
+        } catch (InterruptedIOException ended) {
+            throw ended;
+        } catch (IOException slow) {
+            // The thread that is fetching reports it.
+            return outdated.keys();
+        }
     }
 
     /**
@@ -224,7 +253,8 @@ final class Issuer implements Resource {
             fetch();
         } catch (IOException failure) {
             var current = cached;
-            if (current != null) {
+            // A cancelled request says nothing about the issuer.
+            if (current != null && !Thread.currentThread().isInterrupted()) {
                 cached = new CachedKeys(current.keys(), ticker.nanos());
             }
             LOG.log(

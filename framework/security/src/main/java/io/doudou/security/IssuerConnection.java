@@ -69,6 +69,15 @@ final class IssuerConnection {
         }
     }
 
+    /** A 408, which a server sends on an idle connection before it closes that. */
+    private static final class StaleConnection extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        StaleConnection(String message) {
+            super(message);
+        }
+    }
+
     /** How long connecting, and then each read, may take. */
     Duration timeout() {
         return timeout;
@@ -81,6 +90,15 @@ final class IssuerConnection {
      * @throws IOException when there is none; its message says why, and has no secrets
      */
     Map<String, Object> get(String address, Optional<String> authorization) throws IOException {
+        try {
+            return getOnce(address, authorization);
+        } catch (StaleConnection stale) {
+            return getOnce(address, authorization);
+        }
+    }
+
+    private Map<String, Object> getOnce(String address, Optional<String> authorization)
+            throws IOException {
         var connection = open(address);
         // Kubernetes offers its keys only as the second type.
         connection.setRequestProperty("Accept", "application/json, application/jwk-set+json");
@@ -130,6 +148,7 @@ final class IssuerConnection {
         var connection = connections.open(url(address));
         // A redirect is a mistake in the settings, and would pass the credentials on.
         connection.setInstanceFollowRedirects(false);
+
         connection.setConnectTimeout(Math.toIntExact(timeout.toMillis()));
         connection.setReadTimeout(Math.toIntExact(timeout.toMillis()));
         return connection;
@@ -165,6 +184,9 @@ final class IssuerConnection {
             var status = connection.getResponseCode();
             if (status != HttpURLConnection.HTTP_OK) {
                 var message = address + " responds with " + status;
+                if (status == HttpURLConnection.HTTP_CLIENT_TIMEOUT) {
+                    throw new StaleConnection(message);
+                }
                 throw REFUSALS.contains(status)
                         ? new Refused(message, refusesClient(connection, status))
                         : new IOException(message);

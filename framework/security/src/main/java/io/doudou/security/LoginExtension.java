@@ -89,6 +89,7 @@ public final class LoginExtension implements Extension {
         if (!settings.get(HttpOptions.TLS_CLIENT_TRUST).isEmpty()) {
             logins.add(SameSite.guard(settings, CertificateAuthenticator.of(settings)));
         }
+        IdleSettings.warnings(settings).forEach(each -> LOG.log(Level.WARNING, each));
         var all = settings.get(LoginOptions.SCHEME_ROLES) ? SchemeRoles.around(logins) : logins;
         all.forEach(application::authenticate);
         if (programToken.isPresent() || settings.hasNameEnding(ServiceLogins.SUFFIX)) {

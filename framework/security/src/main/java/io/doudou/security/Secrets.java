@@ -43,8 +43,26 @@ final class Secrets {
             }
             var roles = parts.length < 3 ? Set.<String>of() : roles(parts[2]);
             entries.add(new Entry(hash(parts[1], option), Caller.named(parts[0]).withRoles(roles)));
+            refuseRepeated(entries, option);
         }
         return new Secrets(entries);
+    }
+
+    /** Only the last of two entries that fit the same credentials would count. */
+    private static void refuseRepeated(List<Entry> entries, Option<String> option) {
+        var last = entries.getLast();
+        for (int i = 0; i < entries.size() - 1; i++) {
+            var other = entries.get(i).caller();
+            boolean conflicts =
+                    other.name().equals(last.caller().name())
+                            ? !other.roles().equals(last.caller().roles())
+                            : option.equals(LoginOptions.API_KEYS);
+            if (conflicts && MessageDigest.isEqual(entries.get(i).hash(), last.hash())) {
+                throw new IllegalArgumentException(
+                        "entries %d and %d of %s have the same secret, so the first would get the rights of the second; change or remove one"
+                                .formatted(i + 1, entries.size(), option.key()));
+            }
+        }
     }
 
     private static Set<String> roles(String text) {

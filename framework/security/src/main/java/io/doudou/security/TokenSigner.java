@@ -79,7 +79,8 @@ public final class TokenSigner {
      *
      * @param lifetime how long the token is valid; it cannot be revoked before
      * @throws IllegalArgumentException when the caller is anonymous, when its claims would grant a
-     *     role that it does not have, or when the lifetime is less than a second
+     *     role that it does not have, when a claim would be replaced, names another kind of token
+     *     or has no form in JSON, or when the lifetime is less than a second
      */
     public String sign(Caller caller, Duration lifetime) {
         if (!caller.isKnown()) {
@@ -97,11 +98,9 @@ public final class TokenSigner {
         return signed(claims);
     }
 
-    /** A caller from an earlier token has the registered claims already; they are replaced. */
     private Map<String, Object> claims(Caller caller, Duration lifetime) {
         var now = ticker.now();
-        var claims = new TreeMap<>(caller.claims());
-        claims.remove("nbf");
+        var claims = new TreeMap<String, Object>();
         claims.put("iss", issuer);
         claims.put("aud", audience);
         claims.put("sub", caller.name());
@@ -109,15 +108,15 @@ public final class TokenSigner {
         claims.put("iat", now.getEpochSecond());
         claims.put("exp", now.plus(lifetime).getEpochSecond());
         claims.put("jti", UUID.randomUUID().toString());
-        return claims;
+        return OwnClaims.merged(caller.claims(), claims);
     }
 
     private String signed(Map<String, Object> claims) {
-        var header =
-                new JWSHeader.Builder(JWSAlgorithm.RS256)
-                        .type(JOSEObjectType.JWT)
-                        .keyID(key.getKeyID())
-                        .build();
+        var header = header(JOSEObjectType.JWT);
+        // Only where needed, because some verifiers accept no type but JWT.
+        if (TokenKind.of(header, claims, false) != TokenKind.ACCESS) {
+            header = header(new JOSEObjectType("at+jwt"));
+        }
         var token = new JWSObject(header, new Payload(claims));
         try {
             token.sign(new RSASSASigner(key));
@@ -125,5 +124,9 @@ public final class TokenSigner {
             throw new IllegalStateException("the token cannot be signed", failure);
         }
         return token.serialize();
+    }
+
+    private JWSHeader header(JOSEObjectType type) {
+        return new JWSHeader.Builder(JWSAlgorithm.RS256).type(type).keyID(key.getKeyID()).build();
     }
 }

@@ -96,6 +96,13 @@ class IssuerConnectionTest {
     }
 
     @Test
+    void aFetchIsRepeatedAfterA408() throws Exception {
+        issuer.timesOut = true;
+
+        assertThat(who(Map.of("GDD_LOGIN_ISSUER", issuer.url()))).isEqualTo("ada []");
+    }
+
+    @Test
     void anIssuerThatHangsIsGivenUpAfterTheTimeout() throws Exception {
         issuer.gate = new CompletableFuture<>();
 

@@ -18,7 +18,7 @@ import java.time.Instant;
 /** The keys of an issuer while time passes. */
 class IssuerTest {
 
-    private static final Duration LATER = Duration.ofMinutes(6);
+    private static final Duration LATER = Duration.ofSeconds(270);
 
     private final TokenIssuer server = TokenIssuer.start();
     private final ManualTicker clock = new ManualTicker();
@@ -70,5 +70,19 @@ class IssuerTest {
         isBroken = false;
         clock.advance(Duration.ofSeconds(1));
         eventually(() -> !issuer.keys().equals(before));
+    }
+
+    @Test
+    void anIdleServiceAsksTheIssuerBeforeItUsesOldKeys() throws Exception {
+        var before = issuer.keys();
+        server.changeKey();
+        clock.advance(Duration.ofSeconds(400));
+
+        var after = issuer.keys();
+
+        assertThat(after).isNotEqualTo(before);
+        server.goAway();
+        clock.advance(Duration.ofSeconds(400));
+        assertThat(issuer.keys()).isSameAs(after);
     }
 }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import java.security.KeyPairGenerator;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -151,12 +152,61 @@ class OwnTokensTest {
     void claimsGiveATokenNoMoreThanItsCallerHas() throws Exception {
         var node = node(ownUrl, OLD);
         var signer = TokenSigner.of(node.settings());
-        var earlier = ADA.withClaims(Map.of("sub", "root", "roles", List.of("admin"), "exp", 1));
+        var earlier =
+                ADA.withClaims(
+                        Map.of("iss", ownUrl, "sub", "root", "roles", List.of("admin"), "exp", 1));
         var grouped = ADA.withClaims(Map.of("groups", List.of("admin")));
 
         assertThat(who(node, signer.sign(earlier, HOUR))).isEqualTo("ada [reader]");
         assertThatIllegalArgumentException().isThrownBy(() -> signer.sign(grouped, HOUR));
         assertThatIllegalArgumentException().isThrownBy(() -> signer.sign(Caller.UNKNOWN, HOUR));
         assertThatIllegalArgumentException().isThrownBy(() -> signer.sign(ADA, Duration.ZERO));
+    }
+
+    @Test
+    void aClaimThatWouldBeReplacedIgnoredOrGarbledIsRefused() {
+        var signer = TokenSigner.of(node(ownUrl, OLD).settings());
+        var claims =
+                Map.of(
+                        "aud",
+                        "password-reset",
+                        "typ",
+                        "refresh",
+                        "token_use",
+                        "refresh",
+                        "nbf",
+                        4_000_000_000L,
+                        "exp",
+                        1,
+                        "jti",
+                        "mine",
+                        "since",
+                        Instant.EPOCH,
+                        "visits",
+                        List.of(Map.of("at", Instant.EPOCH)));
+
+        claims.forEach(
+                (name, value) ->
+                        assertThatIllegalArgumentException()
+                                .isThrownBy(
+                                        () ->
+                                                signer.sign(
+                                                        ADA.withClaims(Map.of(name, value)), HOUR))
+                                .withMessageContaining("claim " + name));
+        var earlier = ADA.withClaims(Map.of("iss", ownUrl, "exp", 1, "aud", "password-reset"));
+        assertThatIllegalArgumentException().isThrownBy(() -> signer.sign(earlier, HOUR));
+    }
+
+    @Test
+    void anOwnTokenIsNeverTakenForAnIdToken() throws Exception {
+        var node = node(ownUrl, OLD);
+        var signer = TokenSigner.of(node.settings());
+
+        for (var claims :
+                List.<Map<String, Object>>of(
+                        Map.of("tid", "a", "ver", 1), Map.of("nonce", "n", "aud", "library"))) {
+            assertThat(who(node, signer.sign(ADA.withClaims(claims), HOUR)))
+                    .isEqualTo("ada [reader]");
+        }
     }
 }

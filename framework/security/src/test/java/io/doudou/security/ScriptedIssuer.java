@@ -78,6 +78,11 @@ final class ScriptedIssuer implements AutoCloseable {
     volatile boolean givesRefreshTokens = true;
     volatile boolean isFailing;
 
+    /** Whether the next request gets a 408. */
+    volatile boolean timesOut;
+
+    volatile boolean revokes = true;
+
     /** Responses to refreshes and to discovery wait for this. */
     volatile CompletableFuture<Boolean> gate = CompletableFuture.completedFuture(true);
 
@@ -145,7 +150,10 @@ final class ScriptedIssuer implements AutoCloseable {
         var base = url() + path.replace(DISCOVERY, "").replaceFirst("/(token|keys)$", "");
         var form = form(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
         var login = exchange.getRequestHeaders().getFirst("Authorization");
-        if (!readerToken.isEmpty() && !("Bearer " + readerToken).equals(login)) {
+        if (timesOut) {
+            timesOut = false;
+            respond(exchange, 408, Map.of());
+        } else if (!readerToken.isEmpty() && !("Bearer " + readerToken).equals(login)) {
             respond(exchange, 401, Map.of());
         } else if (path.endsWith(DISCOVERY)) {
             gate.join();
@@ -169,14 +177,20 @@ final class ScriptedIssuer implements AutoCloseable {
 
     private Map<String, Object> discovery(String base) {
         return Map.of(
-                "issuer", discovered.isEmpty() ? base : discovered,
+                "issuer",
+                discovered.isEmpty() ? base : discovered,
                 "token_endpoint_auth_methods_supported",
-                        List.of(wantsSecretInForm ? "client_secret_post" : "client_secret_basic"),
-                "jwks_uri", base + "/keys",
-                "authorization_endpoint", base + "/authorize",
-                "token_endpoint", base + "/token",
-                "revocation_endpoint", base + "/revoke",
-                "end_session_endpoint", base + "/logout");
+                List.of(wantsSecretInForm ? "client_secret_post" : "client_secret_basic"),
+                "jwks_uri",
+                base + "/keys",
+                "authorization_endpoint",
+                base + "/authorize",
+                "token_endpoint",
+                base + "/token",
+                revokes ? "revocation_endpoint" : "other_endpoint",
+                base + "/revoke",
+                "end_session_endpoint",
+                base + "/logout");
     }
 
     private void keys(HttpExchange exchange) throws IOException {

@@ -445,6 +445,18 @@ class SessionsTest {
     }
 
     @Test
+    void aLogoutThatOtherNodesCannotLearnOfIsReported() throws Exception {
+        issuer.revokes = false;
+        var node = logIn(node());
+
+        try (var warnings = new Warnings(BrowserSessions.class)) {
+            open(node.address() + "/logout");
+
+            assertThat(warnings.lines()).anyMatch(line -> line.contains("holds only on this node"));
+        }
+    }
+
+    @Test
     void anOperatorLogsInOnTheManagementPort() throws Exception {
         issuer.idClaims = "{'sub':'olga','aud':'library','roles':['operator']}";
         issuer.accessClaims = "";

@@ -45,7 +45,12 @@ record RateLimits(
             if (!entry.isBlank()) {
                 var equals = Math.max(0, entry.lastIndexOf('='));
                 var route = entry.substring(0, equals).strip().replaceAll("\\s+", " ");
-                routes.put(route, new RateLimit("route", rate(entry, equals), ticker));
+                if (routes.put(route, new RateLimit("route", rate(entry, equals), ticker))
+                        != null) {
+                    throw new IllegalArgumentException(
+                            "%s has two limits for \"%s\", of which only one can apply; remove the other"
+                                    .formatted(AccessOptions.RATE_ROUTES.key(), route));
+                }
             }
         }
         return new RateLimits(
