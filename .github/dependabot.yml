@@ -46,6 +46,7 @@ updates:
 
   - package-ecosystem: pip
     directories:
+      - /dev/mcp-clients
       - /dev/site.d
       - /verification/interop/fastapi
     schedule:

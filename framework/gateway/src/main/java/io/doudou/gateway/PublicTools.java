@@ -45,6 +45,9 @@ final class PublicTools {
     /** The protocol's limit on the name of a tool. */
     private static final int NAME_CHARS_MAX = 128;
 
+    /** The limit of many models, and of the compiler. */
+    private static final int PORTABLE_CHARS_MAX = 64;
+
     private final GatewayRoutes routes;
     private final LoginRelay login;
     private final Dispatcher dispatcher;
@@ -137,6 +140,11 @@ final class PublicTools {
                                     + NAME_CHARS_MAX
                                     + " characters; shorten it");
                 } else {
+                    if (name.length() > PORTABLE_CHARS_MAX) {
+                        problems.add(
+                                "the tool %s has more than %d characters, which many agents refuse; shorten it with @Tool(\"...\")"
+                                        .formatted(name, PORTABLE_CHARS_MAX));
+                    }
                     tool(service, entry).ifPresent(tool -> offered.put(name, tool));
                 }
             }
@@ -161,6 +169,7 @@ final class PublicTools {
                                         caller ->
                                                 ofGateway.allows(caller)
                                                         && ofService.allows(caller),
+                                        List.of(ofGateway, ofService),
                                         request -> forward(service.name(), entry, request)));
     }
 

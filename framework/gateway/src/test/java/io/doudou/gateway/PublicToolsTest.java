@@ -165,6 +165,18 @@ class PublicToolsTest {
     }
 
     @Test
+    void aNameThatThePrefixMakesTooLongIsReported() {
+        try (var log = new LogLines(PublicTools.class)) {
+            var agent = Agent.of(gateway(Map.of()).start());
+            service("s".repeat(57), Map.of());
+            await(agent, "s".repeat(57) + "_getPart");
+
+            assertThat(log.with("_getPart has more than 64 characters")).hasSize(1);
+            assertThat(log.with("_whoami")).isEmpty();
+        }
+    }
+
+    @Test
     @Tag("system")
     void theOfficialClientListsAndCallsATool() throws Exception {
         var agent = Agent.of(gateway(Map.of()).start());

@@ -156,7 +156,7 @@ final class ConsoleTools {
                         .put("ownLogin", true)
                         .put("result", "file");
         return new OfferedTool(
-                new ToolEntry(entry.put("definition", definition)), _ -> true, route);
+                new ToolEntry(entry.put("definition", definition)), _ -> true, List.of(), route);
     }
 
     private Response traces(RouteRequest request, int defaultMax) throws Exception {

@@ -29,6 +29,7 @@ import io.doudou.protocol.Reply;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -73,7 +74,7 @@ final class McpServer implements Protocol.Server {
         this.dispatcher = dispatcher;
         this.tools = tools;
         this.origins = new Origins(settings);
-        this.resource = new ProtectedResource(settings, path);
+        this.resource = new ProtectedResource(settings, path, this::concerned);
         this.replies =
                 new ToolReplies(
                         resource,
@@ -119,8 +120,11 @@ final class McpServer implements Protocol.Server {
     }
 
     private static boolean isAt(String target, String path) {
-        return target.startsWith(path)
-                && (target.length() == path.length() || target.charAt(path.length()) == '?');
+        if (!target.startsWith(path)) {
+            return false;
+        }
+        int end = target.startsWith("/", path.length()) ? path.length() + 1 : path.length();
+        return target.length() == end || target.charAt(end) == '?';
     }
 
     @Override
@@ -147,7 +151,10 @@ final class McpServer implements Protocol.Server {
         var root = isAt(head.target(), path) ? dispatcher.root() : "";
         return new Request(
                 head.method(),
-                Target.of(head.target()).path().substring(root.length()),
+                Target.of(head.target())
+                        .path()
+                        .substring(root.length())
+                        .replaceFirst("(?<=.)/$", ""),
                 Target.of(head.target()).query(),
                 Map.of(),
                 headers,
@@ -183,6 +190,20 @@ final class McpServer implements Protocol.Server {
                             message, tool, RouteRequests.of(tool.entry(), message, request));
         } catch (RpcError | Fault refused) {
             return null;
+        }
+    }
+
+    /** All tools for the metadata, and otherwise the one that is called. */
+    private Collection<OfferedTool> concerned(Request request) {
+        if (isForMetadata(request)) {
+            return tools.apply(request).values();
+        }
+        try {
+            var message = parse(request);
+            var tool = message.isCall() ? tools.apply(request).get(message.toolName()) : null;
+            return tool == null ? List.of() : List.of(tool);
+        } catch (RpcError | Fault refused) {
+            return List.of();
         }
     }
 

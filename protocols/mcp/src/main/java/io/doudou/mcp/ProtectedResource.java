@@ -8,10 +8,12 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.filter.ProxyHeaders;
 import io.doudou.http.text.AddressRanges;
+import io.doudou.http.tool.OfferedTool;
 import io.doudou.option.Settings;
 
+import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -29,23 +31,29 @@ final class ProtectedResource {
 
     private final String path;
     private final List<String> issuers;
-    private final Optional<String> audience;
+    private final List<String> audiences;
+    private final Scopes scopes;
+    private final Function<Request, Collection<OfferedTool>> tools;
     private final ProxyHeaders proxies;
 
     /**
      * @param path of the endpoint, with the root path
+     * @param tools those that a request is about
      */
-    ProtectedResource(Settings settings, String path) {
+    ProtectedResource(
+            Settings settings, String path, Function<Request, Collection<OfferedTool>> tools) {
+        this.tools = tools;
+        this.scopes = new Scopes(list(settings, "GDD_LOGIN_ROLES").toList());
         this.path = path;
         var others =
                 list(settings, "GDD_LOGIN_OTHER_ISSUERS")
                         .map(entry -> entry.substring(entry.indexOf('=') + 1).split("\\s", -1)[0]);
         var main = settings.text("GDD_LOGIN_ISSUER").filter(issuer -> !issuer.isEmpty());
         this.issuers = Stream.concat(main.stream(), others).toList();
-        this.audience =
+        this.audiences =
                 list(settings, "GDD_LOGIN_AUDIENCE")
                         .filter(name -> name.matches(ORIGIN + "[\\w/.~%-]*") && name.endsWith(path))
-                        .findFirst();
+                        .toList();
         this.proxies =
                 new ProxyHeaders(AddressRanges.of(settings.get(HttpOptions.TRUSTED_PROXIES)));
     }
@@ -68,13 +76,28 @@ final class ProtectedResource {
                         .put("resource", url(request))
                         .put("authorization_servers", Json.texts(issuers))
                         .put("bearer_methods_supported", Json.texts(List.of("header")));
+        var supported = scopes.forLogin(tools.apply(request));
+        if (!supported.isEmpty()) {
+            document.put("scopes_supported", Json.texts(supported));
+        }
         return Response.of(200, "application/json", document.compact().getBytes(UTF_8));
     }
 
-    /** The audience if that is the URL of the endpoint; otherwise the URL that the client used. */
+    /**
+     * The URL that the client used. A proxy may hide it, so an audience that is such a URL is
+     * preferred: the same, else one of that host, else the first.
+     */
     private String url(Request request) {
         var origin = request.origin().filter(ORIGIN.asMatchPredicate()).orElse("http://localhost");
-        return audience.orElse(origin + request.prefix() + path);
+        var used = origin + request.prefix() + path;
+        var host = origin.substring(origin.indexOf("://")) + "/";
+        return audiences.contains(used)
+                ? used
+                : Stream.concat(
+                                audiences.stream().filter(each -> each.contains(host)),
+                                audiences.stream())
+                        .findFirst()
+                        .orElse(used);
     }
 
     /** Adds the address of the metadata to a 401 or 403. */
@@ -91,7 +114,10 @@ final class ProtectedResource {
                         + url.substring(slash)
                         + "\"";
         if (refusal.status() == 403) {
-            return refusal.with(CHALLENGE, "Bearer error=\"insufficient_scope\"," + parameter);
+            var needed = scopes.afterRefusal(tools.apply(request));
+            var scope = needed.isEmpty() ? "" : ", scope=\"" + String.join(" ", needed) + "\"";
+            return refusal.with(
+                    CHALLENGE, "Bearer error=\"insufficient_scope\"," + parameter + scope);
         }
         var challenge = BEARER.matcher(refusal.headers().first(CHALLENGE).orElse("Bearer"));
         return refusal.with(

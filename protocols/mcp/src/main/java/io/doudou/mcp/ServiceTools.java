@@ -10,6 +10,7 @@ import io.doudou.http.protocol.ServedRoutes;
 import io.doudou.http.tool.OfferedTool;
 import io.doudou.http.tool.ToolEntry;
 
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -70,6 +71,7 @@ final class ServiceTools {
         return new OfferedTool(
                 new ToolEntry(entry),
                 access::allows,
+                List.of(access),
                 request -> request.send(dispatcher, route.path()));
     }
 }
