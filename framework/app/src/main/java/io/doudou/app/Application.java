@@ -436,6 +436,7 @@ public final class Application implements AutoCloseable, ServiceClients {
         credentials.noteClient(name);
         observers.noteClient(name);
         return TypedClient.of(
+                name,
                 server -> server.isEmpty() ? client.get() : clientOf(name + "-" + server),
                 settings,
                 ticker);

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The names of a JSON object's fields, in the order of the record's components, for generated
@@ -40,6 +41,8 @@ public final class JsonFields {
     private final Rest rest;
 
     private final Count count;
+
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     private JsonFields(
             List<Field> fields,
@@ -361,5 +364,10 @@ public final class JsonFields {
         TextConstant later() {
             return later;
         }
+    }
+
+    /** True only once, so that a record's lost remainder does not flood the log. */
+    boolean mayWarnOfRemainder() {
+        return !hasWarned.getAndSet(true);
     }
 }

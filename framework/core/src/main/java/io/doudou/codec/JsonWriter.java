@@ -149,6 +149,11 @@ public abstract class JsonWriter {
         remainder.writeUnknown(this, fields);
     }
 
+    /** Leaves out the values of a remainder, and warns once for these fields if there are any. */
+    public void omitUnknown(Remainder remainder, JsonFields fields, Class<?> record) {
+        remainder.reportOmitted(fields, record);
+    }
+
     /**
      * Writes null, or any value that {@link JsonReader#any} can return.
      *

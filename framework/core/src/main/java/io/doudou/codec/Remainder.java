@@ -129,6 +129,21 @@ public final class Remainder {
         }
     }
 
+    /** See {@link JsonWriter#omitUnknown}. */
+    void reportOmitted(JsonFields fields, Class<?> record) {
+        if (!members.isEmpty()
+                && !members.keySet().stream().allMatch(this::isNull)
+                && fields.mayWarnOfRemainder()) {
+            System.getLogger(Remainder.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "{0} is written without the values in its remainder, which only the"
+                                + " client of its own service sends; read it there again before you"
+                                + " send it back, or add them to the document",
+                            record.getName());
+        }
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Remainder remainder && texts().equals(remainder.texts());

@@ -121,7 +121,13 @@ sealed interface Text<T> {
 
         @Override
         public String format(List<E> values) {
-            return values.stream().map(element::format).collect(Collectors.joining(separator));
+            var texts = values.stream().map(element::format).toList();
+            if (texts.stream().anyMatch(each -> each.contains(separator))) {
+                throw new IllegalArgumentException(
+                        "an element of a list contains its separator \"%s\", and would arrive as several; encode the element, or send the list in another way"
+                                .formatted(separator));
+            }
+            return String.join(separator, texts);
         }
 
         @Override

@@ -24,8 +24,8 @@ import java.lang.annotation.Target;
 public @interface Separator {
 
     /**
-     * The separator. No value may contain it, except for a comma in the URL or urlencoded form of a
-     * {@link Remote} service.
+     * The separator. A client refuses a value that contains it, except for a comma in the URL or
+     * urlencoded form of a {@link Remote} service.
      */
     String value() default ",";
 }

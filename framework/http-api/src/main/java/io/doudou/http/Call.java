@@ -67,6 +67,9 @@ public final class Call {
     /** The values of a third party's form fields, for a urlencoded form. */
     private @Nullable Map<Multipart.Text, String> encodedFields;
 
+    /** Refuses commas within the elements of those fields, which a multipart form cannot escape. */
+    private Runnable checkParts = () -> {};
+
     private Call(String name, String method, String path) {
         this.name = name;
         this.method = method;
@@ -197,11 +200,22 @@ public final class Call {
     /** Adds a field to the urlencoded form, or to the multipart body if there are files. */
     public <T> Call form(String name, Scalar<T> scalar, @Nullable T value) {
         if (value != null) {
-            var field = new Multipart.Text(name, scalar.format(value));
+            var field =
+                    new Multipart.Text(
+                            name,
+                            expected == null
+                                    ? scalar.format(value)
+                                    : scalar.format(value, text -> text));
             form.add(field);
             if (expected != null) {
                 encodedFields = encodedFields == null ? new HashMap<>() : encodedFields;
                 encodedFields.put(field, encode(scalar, value));
+                var earlier = checkParts;
+                checkParts =
+                        () -> {
+                            earlier.run();
+                            var _ = scalar.format(value);
+                        };
             }
             addArgument(name, scalar, value);
         }
@@ -452,6 +466,7 @@ public final class Call {
             return new Outgoing.Whole(bodyType, body);
         }
         if (multipart) {
+            checkParts.run();
             return new Multipart(form);
         }
         return form.isEmpty()

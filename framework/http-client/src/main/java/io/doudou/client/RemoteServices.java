@@ -109,6 +109,7 @@ public final class RemoteServices implements ServiceClients, AutoCloseable {
         warnOfUnused("GDD_LOGIN_CLIENT_ID");
         var usual = clients.client(name);
         return TypedClient.of(
+                name,
                 server -> server.isEmpty() ? usual : clients.client(name + "-" + server),
                 settings,
                 ticker);

@@ -7,8 +7,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
+import io.doudou.codec.Remainder;
 import io.doudou.fault.Problems;
 import io.doudou.generator.Compilation.Compiler;
+import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,8 +35,13 @@ class ForeignRecordsTest {
         var service = compilation.load().loadClass("relayed.RelayService");
         var codec = (JsonCodec<?>) service.getMethod("codec").invoke(null);
 
-        assertThat(relayed(codec, "{'type':'closed','id':1,'note':null,'size':7,'admin':true}"))
-                .isEqualTo("{'type':'closed','version':2,'id':1,'note':null,'size':7.0}");
+        try (var log = new LogLines(Remainder.class)) {
+            assertThat(relayed(codec, "{'type':'closed','id':1,'note':null,'size':7,'admin':true}"))
+                    .isEqualTo("{'type':'closed','version':2,'id':1,'note':null,'size':7.0}");
+            relayed(codec, "{'type':'closed','size':7,'admin':true}");
+            assertThat(log.with("Closed is written without the values in its remainder"))
+                    .hasSize(1);
+        }
         assertThat(problems(codec, "{'type':'merged'}")).contains("as its type one of closed");
         assertThat(problems(codec, "{'type':'closed','version':3,'size':7}"))
                 .contains("event.version", "must be 2");

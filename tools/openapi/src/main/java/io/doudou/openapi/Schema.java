@@ -274,10 +274,19 @@ final class Schema {
         var properties = ownProperties();
         if (!properties.isEmpty()) {
             // Alternatives next to properties describe further properties.
-            MergedMembers.addAlternatives(
-                    properties, nestedAlternatives().stream().map(Schema::ownProperties).toList());
+            var others = nestedAlternatives().stream().map(Schema::ownProperties).toList();
+            if (!others.isEmpty() && isAlternativeOfParent()) {
+                others.forEach(sibling -> sibling.keySet().removeAll(properties.keySet()));
+            }
+            MergedMembers.addAlternatives(properties, others);
         }
         return properties;
+    }
+
+    private boolean isAlternativeOfParent() {
+        return merged().stream()
+                .flatMap(part -> of(part).types().stream())
+                .anyMatch(each -> each.target().identity().equals(node.identity()));
     }
 
     private List<Schema> nestedAlternatives() {

@@ -19,7 +19,7 @@ final class ForeignServer implements AutoCloseable {
     private static final Pattern HEAD = Pattern.compile("(\\d{3}) (\\S+)\n");
 
     private static final List<String> HEADERS =
-            List.of("X-Tenant", "api_key", "Authorization", "Cookie", "Content-Type");
+            List.of("X-Tenant", "api_key", "Authorization", "Cookie", "baggage", "Content-Type");
 
     private final HttpServer server;
     private final Map<String, String> responses;

@@ -188,6 +188,16 @@ class KeywordsTest {
     }
 
     @Test
+    void aMemberOfAChildIsNotWidenedForItsSiblings() throws IOException {
+        var pet =
+                "{properties: {cat: REF(Cat)}, oneOf: [REF(Cat), {properties: {toy: {properties:"
+                        + " {n: {}}}}}]}\n"
+                        + "    Cat: {allOf: [REF(Pet)], properties: {toy: REF(Base)}}";
+
+        assertThat(served(pet).files().get("Cat.java")).contains("Base toy");
+    }
+
+    @Test
     void aRequiredAuthorizationHeaderNeedsALogin() throws IOException {
         var path = "get: {parameters: [{name: Authorization, in: header, required: true}]}";
         var sources = DocumentSources.toServe(document(path, "{}"), "");

@@ -9,6 +9,7 @@ import io.doudou.http.Tracing;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.RelayedProtocol;
 import io.doudou.http.span.SpanStream;
+import io.doudou.http.text.RemoteScope;
 import io.doudou.http.wire.ScopeHeaders;
 
 import org.jspecify.annotations.Nullable;
@@ -56,6 +57,10 @@ final class TracedAttempt {
         var scope = CallScope.current();
         if (!scope.equals(outer)) {
             ScopeHeaders.replaceTrace(scope, attempt.request().headers());
+            // The typed client has decided what a third party gets.
+            if (!RemoteScope.isActive()) {
+                ScopeHeaders.replaceMetadata(scope, attempt.request().headers());
+            }
         }
         return next.apply(attempt.request());
     }

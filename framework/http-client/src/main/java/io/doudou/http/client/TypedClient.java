@@ -44,6 +44,7 @@ public final class TypedClient implements ServiceClient {
 
     private final Function<String, Client> servers;
     private final String server;
+    private final ThirdPartyMetadata metadata;
     private final Duration timeout;
     private final String timeoutMessage;
     private final boolean gzip;
@@ -51,20 +52,8 @@ public final class TypedClient implements ServiceClient {
     private final Ticker ticker;
     private final @Nullable ErrorForm<?> errors;
 
-    /**
-     * @param servers the client of each server by its name, which is empty for the usual one
-     * @param itemBytesMax how large one value of a stream may be
-     */
-    public TypedClient(
-            Function<String, Client> servers,
-            Duration timeout,
-            boolean gzip,
-            int itemBytesMax,
-            Ticker ticker) {
-        this(servers, "", timeout, gzip, itemBytesMax, ticker, null);
-    }
-
     private TypedClient(
+            ThirdPartyMetadata metadata,
             Function<String, Client> servers,
             String server,
             Duration timeout,
@@ -73,6 +62,7 @@ public final class TypedClient implements ServiceClient {
             Ticker ticker,
             @Nullable ErrorForm<?> errors) {
         this.servers = servers;
+        this.metadata = metadata;
         this.server = server;
         this.errors = errors;
         this.itemBytesMax = itemBytesMax;
@@ -82,25 +72,34 @@ public final class TypedClient implements ServiceClient {
         this.ticker = ticker;
     }
 
-    /** Creates a client with the limits of these settings. */
+    /**
+     * Creates a client with the limits of these settings.
+     *
+     * @param servers the client of each server by its name, which is empty for the usual one
+     */
     public static TypedClient of(
-            Function<String, Client> servers, Settings settings, Ticker ticker) {
+            String service, Function<String, Client> servers, Settings settings, Ticker ticker) {
         return new TypedClient(
+                new ThirdPartyMetadata(service, settings),
                 servers,
+                "",
                 settings.get(ClientOptions.TIMEOUT),
                 settings.get(ClientOptions.GZIP),
                 Clients.limits(settings).responseBytesMax(),
-                ticker);
+                ticker,
+                null);
     }
 
     @Override
     public ServiceClient errors(ErrorForm<?> form) {
-        return new TypedClient(servers, server, timeout, gzip, itemBytesMax, ticker, form);
+        return new TypedClient(
+                metadata, servers, server, timeout, gzip, itemBytesMax, ticker, form);
     }
 
     @Override
     public ServiceClient at(String other) {
-        return new TypedClient(servers, other, timeout, gzip, itemBytesMax, ticker, errors);
+        return new TypedClient(
+                metadata, servers, other, timeout, gzip, itemBytesMax, ticker, errors);
     }
 
     @Override
@@ -236,7 +235,12 @@ public final class TypedClient implements ServiceClient {
         if (gzip) {
             headers.add("Accept-Encoding", "gzip");
         }
-        ScopeHeaders.write(CallScope.current(), headers);
+        var scope = CallScope.current();
+        if (call.expected().isPresent() && metadata.isWithheld(scope, server)) {
+            ScopeHeaders.writeWithoutMetadata(scope, headers);
+        } else {
+            ScopeHeaders.write(scope, headers);
+        }
         return request;
     }
 

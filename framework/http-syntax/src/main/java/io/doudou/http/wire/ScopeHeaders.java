@@ -36,23 +36,37 @@ public final class ScopeHeaders {
 
     /** Writes the scope to headers, except the timeout, which shrinks until the request is sent. */
     public static void write(CallScope scope, HeaderList headers) {
+        writeWithoutMetadata(scope, headers);
+        writeMetadata(scope, headers);
+    }
+
+    /** Like {@link #write}, for a third party. */
+    public static void writeWithoutMetadata(CallScope scope, HeaderList headers) {
         if (!scope.requestId().isEmpty()) {
             headers.add(REQUEST_ID, scope.requestId());
         }
         writeTrace(scope, headers);
     }
 
-    /** Replaces the trace and metadata headers with those of the scope. */
+    /** Replaces the trace headers with those of the scope. */
     public static void replaceTrace(CallScope scope, HeaderList headers) {
         headers.remove(TRACE_PARENT);
         headers.remove(TRACE_STATE);
-        headers.remove(BAGGAGE);
         writeTrace(scope, headers);
+    }
+
+    /** Replaces the metadata header with that of the scope. */
+    public static void replaceMetadata(CallScope scope, HeaderList headers) {
+        headers.remove(BAGGAGE);
+        writeMetadata(scope, headers);
     }
 
     private static void writeTrace(CallScope scope, HeaderList headers) {
         scope.traceParent().ifPresent(value -> headers.add(TRACE_PARENT, value));
         scope.traceState().ifPresent(value -> headers.add(TRACE_STATE, value));
+    }
+
+    private static void writeMetadata(CallScope scope, HeaderList headers) {
         if (!scope.metadata().isEmpty()) {
             headers.add(BAGGAGE, baggage(scope.metadata()));
         }

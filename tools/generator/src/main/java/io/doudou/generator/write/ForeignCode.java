@@ -57,6 +57,8 @@ final class ForeignCode {
         }
         if (isRemote && rules.remainder().isPresent()) {
             code.addStatement("out.unknown($L, $L)", remainder(), fields);
+        } else if (rules.remainder().isPresent()) {
+            code.addStatement("out.omitUnknown($L, $L, value.getClass())", remainder(), fields);
         }
         return code.build();
     }
