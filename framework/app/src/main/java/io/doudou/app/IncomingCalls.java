@@ -50,6 +50,11 @@ final class IncomingCalls {
         return protocols.enabled();
     }
 
+    /** Whether the program has a protocol that the port does not accept. */
+    boolean isDisabled(String protocol) {
+        return protocols.names().contains(protocol) && !enabled().contains(protocol);
+    }
+
     /** Whether callers in this protocol send the paths of routes, and so need the root path. */
     boolean isByPath(String protocol) {
         return !protocols.names().contains(protocol) || server(protocol).isByPath();

@@ -43,11 +43,23 @@ final class ServicePort implements PortRole {
 
     @Override
     public void open(ServerParts server) {
+        warnOfDisabledTools();
         var dispatcher = server.dispatcher();
         incoming.open(dispatcher, server.threads(), connections.chosenBroker().onPort());
         if (dispatcher.hasPublicRoutes() && !connections.isShared()) {
             published = new PublicAnnouncement(description(dispatcher.root()), server.threads());
             dispatcher.setProtocols(published.before(dispatcher.protocols()));
+        }
+    }
+
+    /** Without the plugin, the setting is reported as unknown. */
+    private void warnOfDisabledTools() {
+        if (incoming.isDisabled("mcp")
+                && !plan.settings().text("GDD_MCP_PATH").orElse("").isEmpty()) {
+            System.getLogger(Application.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "GDD_MCP_PATH has no effect; add mcp to GDD_PROTOCOLS");
         }
     }
 

@@ -14,6 +14,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
+import io.doudou.testkit.LogLines;
 import io.doudou.testkit.TokenIssuer;
 
 import org.junit.jupiter.api.AfterAll;
@@ -307,6 +308,17 @@ class EndpointTest {
         var bytes = Agent.json(document).compact().getBytes(UTF_8);
         return routes.documented(
                 name -> name.endsWith(".tools.json") ? new ByteArrayInputStream(bytes) : null);
+    }
+
+    @Test
+    void aPathWithoutTheProtocolIsReported() {
+        try (var log = new LogLines(Application.class);
+                var _ =
+                        Agent.application("GDD_PROTOCOLS=http")
+                                .serve(MemoryWorkshop.routes())
+                                .start()) {
+            assertThat(log.with("add mcp to GDD_PROTOCOLS")).hasSize(1);
+        }
     }
 
     @Test

@@ -42,6 +42,7 @@ public final class GatewayRoutes implements AutoCloseable {
     private final PublicServices services = new PublicServices();
     private final RoutedNodes nodes;
     private final RouteLog log = new RouteLog();
+    private final UnmatchedNames unmatched = new UnmatchedNames();
     private volatile State state;
 
     private record State(
@@ -211,6 +212,7 @@ public final class GatewayRoutes implements AutoCloseable {
                         members.isExpiring() || claims.isExpiring());
         if (isReady) {
             log.update(state.services(), settings.prefixes());
+            unmatched.check(settings, listed);
             settings.limits().check(state.services(), settings.prefixes());
         }
     }

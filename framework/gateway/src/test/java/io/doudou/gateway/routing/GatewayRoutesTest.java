@@ -20,6 +20,7 @@ import io.doudou.testkit.LogLines;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.lang.reflect.Proxy;
@@ -352,6 +353,16 @@ class GatewayRoutesTest {
     void aMalformedDescriptionIsRefused(String json) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Description.parse(json.replace('\'', '"').getBytes(UTF_8)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GDD_GATEWAY_SERVICES, boks", "GDD_GATEWAY_VERSIONS, boks=2 10%"})
+    void aNameThatMatchesNoNodeIsReported(String key, String value) throws Exception {
+        try (var log = new LogLines(GatewayRoutes.class)) {
+            cluster.gateway(Map.of(key, value));
+
+            eventually(() -> !log.with(key + " has boks").isEmpty());
+        }
     }
 
     @Test
