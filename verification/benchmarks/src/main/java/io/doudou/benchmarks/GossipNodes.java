@@ -29,7 +29,7 @@ import java.util.logging.Logger;
  * The members of one cluster in this process, controlled by one command per line. Each command
  * prints one number: the value that it asks for, or the seconds until all members knew of its
  * change, infinite if they did not. {@code nodes.go} accepts the same commands, except those for a
- * cluster of several processes: {@code add COUNT HOST [SEED]}, {@code remove} and {@code see
+ * cluster of several processes: {@code add HOST [SEED]}, {@code remove} and {@code see
  * COUNT}.
  */
 final class GossipNodes {
@@ -76,9 +76,7 @@ final class GossipNodes {
             case "crash" -> all.removeLast().abandon();
             case "stop" -> stop();
             case "add" -> {
-                for (int i = Integer.parseInt(words[1]); i > 0; i--) {
-                    start(words[2], words.length > 3 ? words[3] : "");
-                }
+                start(words[1], words.length > 2 ? words[2] : "");
                 return all.size();
             }
             case "remove" -> {

@@ -54,10 +54,10 @@ record GossipScale(int size, List<NodesProcess> halves, Report report) {
     }
 
     private void form() throws IOException, InterruptedException {
-        halves.getFirst().execute("add %d 10.54.0.1".formatted(size / 2));
-        var seed = (int) halves.getFirst().execute("port");
-        halves.getLast().execute("add %d 10.54.0.2 10.54.0.1:%d".formatted(size / 2, seed));
-        result("formed.s", secondsUntilAllSee(size));
+        for (int i = 0; i < size / 2; i++) {
+halves.getFirst().execute("add 10.54.0.1");
+halves.getLast().execute("add 10.54.0.2 10.54.0.1:" + (int) halves.getFirst().execute("port")); }
+result("formed.s", secondsUntilAllSee(size));
         inBoth(LOSS);
     }
 
