@@ -29,8 +29,7 @@ import java.util.logging.Logger;
  * The members of one cluster in this process, controlled by one command per line. Each command
  * prints one number: the value that it asks for, or the seconds until all members knew of its
  * change, infinite if they did not. {@code nodes.go} accepts the same commands, except those for a
- * cluster of several processes: {@code add HOST [SEED]}, {@code remove} and {@code see
- * COUNT}.
+ * cluster of several processes: {@code add HOST [SEED]}, {@code remove} and {@code see COUNT}.
  */
 final class GossipNodes {
 

@@ -55,9 +55,11 @@ record GossipScale(int size, List<NodesProcess> halves, Report report) {
 
     private void form() throws IOException, InterruptedException {
         for (int i = 0; i < size / 2; i++) {
-halves.getFirst().execute("add 10.54.0.1");
-halves.getLast().execute("add 10.54.0.2 10.54.0.1:" + (int) halves.getFirst().execute("port")); }
-result("formed.s", secondsUntilAllSee(size));
+            halves.getFirst().execute("add 10.54.0.1");
+            halves.getLast()
+                    .execute("add 10.54.0.2 10.54.0.1:" + (int) halves.getFirst().execute("port"));
+        }
+        result("formed.s", secondsUntilAllSee(size));
         inBoth(LOSS);
     }
 

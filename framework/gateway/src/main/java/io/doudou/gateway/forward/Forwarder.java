@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The data path of a gateway: takes the requests that the gateway's own routes leave, and passes
@@ -56,6 +57,7 @@ public final class Forwarder implements Fallback {
                         handshake,
                         parts.server().budget(),
                         settings.get(HttpOptions.REQUEST_TIMEOUT).toNanos(),
+                        new AtomicBoolean(),
                         parts.ticker());
         this.wholeBytesMax =
                 Math.min(

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -57,6 +58,7 @@ final class Forwarding implements Handler {
             SocketHandshake handshake,
             MemoryBudget budget,
             long timeoutNanos,
+            AtomicBoolean hasNamedGrpcPath,
             Ticker ticker) {}
 
     private static final ScopedValue<Forwarding> CURRENT = ScopedValue.newInstance();
@@ -105,7 +107,26 @@ final class Forwarding implements Handler {
                         request,
                         current.shared.root());
         current.view = view;
+        if (current.kind == Kind.GRPC) {
+            current.nameGrpcPath(request, view.shown());
+        }
         return next.handle(view.shown());
+    }
+
+    /**
+     * A guard of an earlier release may match the name of the procedure, which it no longer sees.
+     */
+    private void nameGrpcPath(Request received, Request shown) {
+        if (!shown.path().equals(received.path()) && !shared.hasNamedGrpcPath().getAndSet(true)) {
+            System.getLogger(Forwarding.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "filters see a gRPC call by its route, as in a service: {0} as {1} {2};"
+                                + " change any filter that matches the former",
+                            received.path(),
+                            shown.method(),
+                            shown.path());
+        }
     }
 
     /** The innermost handler: sends the request that the filters have let through. */
