@@ -35,7 +35,7 @@ public interface TypeService {
 
     void postWild(List<? extends Number> list); // ! ? extends java.lang.Number can be any type: use a concrete type
 
-    void postKeys(Map<UUID, String> map); // ! the keys of a JSON object are strings: write Map<String, String>
+    void postKeys(Map<UUID[], String> map); // ! the keys of a JSON object are strings: write a String, a number, an enum, a UUID or a time as the key
 
     void postStream(InputStream in); // ! java.io.InputStream cannot be serialized: write Upload to receive a file, Download to send one
 
@@ -55,7 +55,7 @@ public interface TypeService {
 
     List<Download> getFiles(); // ! a Download must be the whole result of a method
 
-    void postCollection(Box<Collection<String>> box); // ! java.util.Collection cannot be serialized: write List
+    void postCollection(Box<Iterable<String>> box); // ! java.lang.Iterable cannot be serialized: write List
 
     void postGrowing(Growing<String> growing);
 

@@ -48,21 +48,35 @@ public final class FieldShape {
         this.hasDefault = hasDefault;
         this.messages = messages;
         this.enums = enums;
-        this.entry = isMap() ? entryShape() : null;
+        this.entry = isMap() ? entryShape(FieldKind.STRING) : null;
+    }
+
+    private FieldShape(FieldShape from, boolean hasDefault, @Nullable MessageShape entry) {
+        this.number = from.number;
+        this.name = from.name;
+        this.kind = from.kind;
+        this.cardinality = from.cardinality;
+        this.type = from.type;
+        this.messages = from.messages;
+        this.enums = from.enums;
+        this.entry = entry;
+        this.hasDefault = hasDefault;
     }
 
     /** A map is a list of messages with a key and a value, as in protobuf. */
-    private MessageShape entryShape() {
-        var key =
-                new FieldShape(
-                        1, "key", FieldKind.STRING, Cardinality.ONE, "", false, messages, enums);
+    private MessageShape entryShape(FieldKind keys) {
+        var key = new FieldShape(1, "key", keys, Cardinality.ONE, "", false, messages, enums);
         var value = new FieldShape(2, "value", kind, Cardinality.ONE, type, false, messages, enums);
         return new MessageShape(
                 name + "Entry", MessageShape.Form.RECORD, "", List.of(key, value), false);
     }
 
     FieldShape withDefault() {
-        return new FieldShape(number, name, kind, cardinality, type, true, messages, enums);
+        return new FieldShape(this, true, entry);
+    }
+
+    FieldShape keyedBy(FieldKind keys) {
+        return new FieldShape(this, hasDefault, entryShape(keys));
     }
 
     /** The field number, from 1; for a {@code oneof}, the smallest number of its fields. */
@@ -101,6 +115,12 @@ public final class FieldShape {
     /** Whether the field is a map. */
     public boolean isMap() {
         return cardinality == Cardinality.MAP || cardinality == Cardinality.OPTIONAL_MAP;
+    }
+
+    /** The type of a map's keys in protobuf. In JSON they are strings. */
+    @Experimental
+    public FieldKind keyKind() {
+        return entry().fields().getFirst().kind();
     }
 
     /** Whether an absent value differs from zero. */

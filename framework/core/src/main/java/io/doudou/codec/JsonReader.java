@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -168,6 +169,22 @@ public abstract class JsonReader {
 
     /** Reads an object as a map, in document order. */
     public abstract <T extends @Nullable Object> Map<String, T> map(JsonCodec.Read<T> value);
+
+    /** Reads an object whose names stand for other keys. Two names for one key are a problem. */
+    public <K, T extends @Nullable Object> Map<K, T> map(Scalar<K> keys, JsonCodec.Read<T> value) {
+        var map = new LinkedHashMap<K, T>();
+        var byName = map(value);
+        try {
+            byName.forEach((name, each) -> map.put(keys.parse(name), each));
+        } catch (IllegalArgumentException wrong) {
+            problem("has a key that is not " + keys.rule());
+            return map;
+        }
+        if (map.size() < byName.size()) {
+            problem("has two names that stand for the same key");
+        }
+        return map;
+    }
 
     /**
      * Adds the current member to the catch-all map of unknown members, and returns the map. By

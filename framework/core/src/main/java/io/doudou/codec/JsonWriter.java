@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
@@ -121,6 +122,16 @@ public abstract class JsonWriter {
 
     public abstract <T extends @Nullable Object> void map(
             Map<String, ? extends T> values, JsonCodec.Write<? super T> value);
+
+    /** Writes a map whose keys are not strings as an object, with their texts as names. */
+    public <K, T extends @Nullable Object> void map(
+            Scalar<K> keys, Map<K, ? extends T> values, JsonCodec.Write<? super T> value) {
+        var byName = new LinkedHashMap<String, T>();
+        for (var entry : values.entrySet()) {
+            byName.put(keys.format(entry.getKey()), entry.getValue());
+        }
+        this.<T>map(byName, value);
+    }
 
     /** Writes the entries of the catch-all map, which is field {@code index}. */
     public <T extends @Nullable Object> void rest(

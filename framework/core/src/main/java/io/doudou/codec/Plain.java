@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.YearMonth;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
@@ -43,6 +44,8 @@ enum Plain {
     ZONED_DATE_TIME,
     DATE_TIME,
     DURATION,
+    YEAR_MONTH,
+    URI,
     BYTES;
 
     /** Whether JSON writes it without quotes. */
@@ -76,6 +79,8 @@ enum Plain {
             case ZONED_DATE_TIME -> ZonedDateTime.parse(text);
             case DATE_TIME -> DateTime.parse(text);
             case DURATION -> Duration.parse(text);
+            case YEAR_MONTH -> YearMonth.parse(text);
+            case URI -> java.net.URI.create(text);
             case BYTES -> Base64.getDecoder().decode(text);
         };
     }
@@ -102,6 +107,8 @@ enum Plain {
             case LOCAL_DATE_TIME -> time(DateTimeFormatter.ISO_LOCAL_DATE_TIME, value);
             case OFFSET_DATE_TIME -> time(DateTimeFormatter.ISO_OFFSET_DATE_TIME, value);
             case ZONED_DATE_TIME -> time(DateTimeFormatter.ISO_ZONED_DATE_TIME, value);
+            // Its own text lacks the plus sign that its parser demands after the year 9999.
+            case YEAR_MONTH -> (((YearMonth) value).getYear() > 9999 ? "+" : "") + value;
             case BYTES -> Base64.getEncoder().encodeToString((byte[]) value);
             default -> value.toString();
         };

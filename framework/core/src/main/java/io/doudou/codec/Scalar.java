@@ -7,12 +7,14 @@ import org.jspecify.annotations.Nullable;
 
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
+import java.time.YearMonth;
 import java.time.ZonedDateTime;
 import java.util.Arrays;
 import java.util.List;
@@ -63,6 +65,9 @@ public final class Scalar<T> {
             of("a time such as 2026-11-22T09:30:00Z", Plain.DATE_TIME);
     public static final Scalar<Duration> DURATION =
             of("a duration such as PT1M30S", Plain.DURATION);
+    public static final Scalar<YearMonth> YEAR_MONTH =
+            of("a month such as 2026-11", Plain.YEAR_MONTH);
+    public static final Scalar<URI> URI = of("a URI", Plain.URI);
     public static final Scalar<byte[]> BYTES = of("base64", Plain.BYTES);
 
     private final String rule;

@@ -194,6 +194,12 @@ public final class ServiceShapes {
             return add(name, kind, cardinality, type);
         }
 
+        /** Gives the last field, which is a map, keys other than strings. */
+        public Builder keyedBy(FieldKind keys) {
+            fields.add(fields.removeLast().keyedBy(keys));
+            return this;
+        }
+
         /** Marks the last field as one with {@code @Default}. */
         public Builder withDefault() {
             fields.add(fields.removeLast().withDefault());

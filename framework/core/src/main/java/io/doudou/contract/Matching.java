@@ -89,12 +89,16 @@ final class Matching {
 
     private void matchTypesOf(Match owner) {
         for (var pair : MemberPairs.of(owner).pairs()) {
-            var before = owner.oldSection.typeOf(pair.before());
-            var after = owner.newSection.typeOf(pair.after());
-            if (before.isPresent()
-                    && after.isPresent()
-                    && before.get().kind() == after.get().kind()) {
-                typeMatch(owner, before.get(), after.get()).addReference(owner, pair.before());
+            var oldParts = TypeNames.parts(pair.before().type());
+            var newParts = TypeNames.parts(pair.after().type());
+            for (int i = 0; i < Math.min(oldParts.size(), newParts.size()); i++) {
+                var before = owner.oldSection.type(oldParts.get(i));
+                var after = owner.newSection.type(newParts.get(i));
+                if (before.isPresent()
+                        && after.isPresent()
+                        && before.get().kind() == after.get().kind()) {
+                    typeMatch(owner, before.get(), after.get()).addReference(owner, pair.before());
+                }
             }
         }
     }

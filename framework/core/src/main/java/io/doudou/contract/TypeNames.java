@@ -3,12 +3,17 @@ package io.doudou.contract;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The types of members, such as {@code list<Order>?}, and how two of them relate. */
 final class TypeNames {
 
     private static final Pattern CONTAINER =
-            Pattern.compile("(list|set|map|stream|change)<(.+)>\\??");
+            Pattern.compile("(list|set|map|map-by-[^<>]+|stream|change)<(.+)>\\??");
+
+    /** The keys of a map, unless they are strings: {@code map-by-int<Order>}. */
+    private static final Pattern KEYS = Pattern.compile("map-by-([^<>]+)<");
+
     private static final int DEPTH_MAX = 100;
 
     /** Follows a number that is a string in JSON. */
@@ -43,7 +48,9 @@ final class TypeNames {
                     "offset-date-time",
                     "zoned-date-time",
                     "date-time",
-                    "duration");
+                    "duration",
+                    "year-month",
+                    "uri");
     private static final Set<String> OTHERS =
             Set.of("boolean", "float", "double", "bytes", "any", "raw", "file", "void");
 
@@ -65,7 +72,11 @@ final class TypeNames {
         for (int depth = 0; depth < DEPTH_MAX && container.reset(rest).matches(); depth++) {
             rest = container.group(2);
         }
-        var name = nonNull(rest).replace(AS_TEXT, "");
+        return isKnownName(nonNull(rest).replace(AS_TEXT, ""), section)
+                && KEYS.matcher(type).results().allMatch(key -> isKnownName(key.group(1), section));
+    }
+
+    private static boolean isKnownName(String name, Section section) {
         return VARINTS.contains(name)
                 || STRINGS.contains(name)
                 || OTHERS.contains(name)
@@ -74,9 +85,24 @@ final class TypeNames {
 
     /** The type of a member with {@code record}, {@code enum} or {@code sealed} for a Java name. */
     static String anonymous(Member member, Section section) {
+        var keyed =
+                KEYS.matcher(member.type())
+                        .replaceAll(
+                                key ->
+                                        section.type(key.group(1)).isPresent()
+                                                ? "map-by-enum<"
+                                                : "$0");
         return section.typeOf(member)
-                .map(type -> withInnermost(member.type(), Words.of(type.kind())))
-                .orElse(member.type());
+                .map(type -> withInnermost(keyed, Words.of(type.kind())))
+                .orElse(keyed);
+    }
+
+    /** The types that a type consists of: the innermost, and then the keys of its maps. */
+    static List<String> parts(String type) {
+        return Stream.concat(
+                        Stream.of(innermost(type)),
+                        KEYS.matcher(type).results().map(key -> key.group(1)))
+                .toList();
     }
 
     private static String withInnermost(String type, String name) {

@@ -124,7 +124,8 @@ final class PackageShapes {
                 one.number() == other.number()
                         && one.name().equals(other.name())
                         && one.kind() == other.kind()
-                        && one.cardinality() == other.cardinality();
+                        && one.cardinality() == other.cardinality()
+                        && (!one.isMap() || one.keyKind() == other.keyKind());
         if (isSame && one.kind() == FieldKind.ENUM) {
             return isEquivalent(one.enumeration(), other.enumeration());
         }

@@ -74,6 +74,34 @@ class ContractTest {
             delimiter = '|',
             textBlock =
                     """
+                    Map<Integer | Map<String | changed from map-by-int<uri> to map<uri>
+                    YearMonth   | LocalDate  | changed from list<year-month> to list<local-date>
+                    NEW, PAID   | NEW        | PAID
+                    """)
+    void keysMonthsAndUrisAreInTheContract(String from, String to, String problem)
+            throws IOException {
+        var source =
+                """
+                @Service public interface Orders {
+                  enum State { NEW, PAID }
+                  record Order(Map<Integer, java.net.URI> links, Map<State, Long> counts,
+                      Collection<java.time.YearMonth> months) {}
+                  void postOrder(Order order);
+                }
+                """;
+        write("Orders", source);
+        release();
+        var harmless = source.replace("State", "Stage").replace("Collection", "List");
+        write("Orders", harmless.replace(from, to));
+
+        assertThat(compile("-proc:only").problems()).singleElement().asString().contains(problem);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
                     int count   | long count           | 4 Order.count changed from int to long; old nodes
                     @Max(9)     | @Max(5)              | 4 Order.count changed its limits from max:9 to max:5; the new
                     long cents, | long cents, int fee, | 3 Order.fee is new and required

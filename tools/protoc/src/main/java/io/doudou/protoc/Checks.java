@@ -15,7 +15,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -188,16 +187,7 @@ final class Checks {
         if (field.isPackable() && !field.isPacked()) {
             report(field, "repeated numbers must be packed: write [packed = true]");
         }
-        if (field.isMapField()) {
-            var key = field.getMessageType().findFieldByNumber(1);
-            if (key.getType() != FieldDescriptor.Type.STRING) {
-                report(
-                        field,
-                        "map keys must be strings, not "
-                                + key.getType().name().toLowerCase(Locale.ROOT)
-                                + ": write map<string, ...>, or a repeated message");
-            }
-        }
+
         checkMessage(field);
     }
 

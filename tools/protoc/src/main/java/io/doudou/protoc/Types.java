@@ -90,7 +90,19 @@ final class Types {
 
     /** The protobuf type where the Java type does not determine it; else empty. */
     static String onWire(FieldDescriptor field) {
-        var values = values(field);
+        var type = onWireAlone(values(field));
+        return field.isMapField() && keys(field).getType() != FieldDescriptor.Type.STRING
+                ? ("map<" + keys(field).getType().name().toLowerCase(Locale.ROOT) + "> " + type)
+                        .strip()
+                : type;
+    }
+
+    /** The key field of a map's entries. */
+    static FieldDescriptor keys(FieldDescriptor map) {
+        return map.getMessageType().findFieldByNumber(1);
+    }
+
+    private static String onWireAlone(FieldDescriptor values) {
         return switch (values.getType()) {
             case UINT32, UINT64, SINT32, SINT64, FIXED32, FIXED64, SFIXED32, SFIXED64 ->
                     values.getType().name().toLowerCase(Locale.ROOT);

@@ -138,7 +138,7 @@ final class Writer {
 
     private String type(FieldDescriptor field) {
         if (field.isMapField()) {
-            var key = imports.of("java.lang.String");
+            var key = boxed(Types.keys(field));
             return generic("java.util.Map", key + ", " + boxed(Types.values(field)));
         }
         if (field.isRepeated()) {

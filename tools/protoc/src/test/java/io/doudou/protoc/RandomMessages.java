@@ -48,7 +48,9 @@ final class RandomMessages {
             message.setField(field, value(field, depth));
             return;
         }
-        for (int i = random.nextInt(4); i > 0; i--) {
+        boolean hasTwoKeys =
+                field.isMapField() && Types.keys(field).getType() == FieldDescriptor.Type.BOOL;
+        for (int i = random.nextInt(hasTwoKeys ? 3 : 4); i > 0; i--) {
             message.addRepeatedField(
                     field, field.isMapField() ? entry(field, i, depth) : value(field, depth));
         }
@@ -57,9 +59,19 @@ final class RandomMessages {
     private DynamicMessage entry(FieldDescriptor field, int key, int depth) {
         var type = field.getMessageType();
         return DynamicMessage.newBuilder(type)
-                .setField(type.findFieldByNumber(1), "k" + key)
+                .setField(type.findFieldByNumber(1), key(type.findFieldByNumber(1), key))
                 .setField(type.findFieldByNumber(2), value(type.findFieldByNumber(2), depth))
                 .build();
+    }
+
+    /** A key that differs for each of the numbers 1, 2 and 3. */
+    private Object key(FieldDescriptor field, int number) {
+        return switch (field.getJavaType()) {
+            case INT -> ((int) value(field, 0) & ~3) | (number - 1);
+            case LONG -> ((long) value(field, 0) & ~3L) | (number - 1);
+            case BOOLEAN -> number == 1;
+            default -> "k" + number;
+        };
     }
 
     private Object value(FieldDescriptor field, int depth) {

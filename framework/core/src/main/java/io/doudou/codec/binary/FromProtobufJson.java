@@ -51,8 +51,16 @@ final class FromProtobufJson {
     private final int jsonBytesMax;
     private final OmittedValue omitted;
 
+    /** Whether the writer follows the mapping, and so never leaves out a wrapper. */
+    private final boolean isExact;
+
     private FromProtobufJson(
-            JsonParser in, JsonWriter out, int jsonBytesMax, OmittedValue omitted) {
+            JsonParser in,
+            JsonWriter out,
+            int jsonBytesMax,
+            OmittedValue omitted,
+            boolean isExact) {
+        this.isExact = isExact;
         this.in = in;
         this.out = out;
         this.jsonBytesMax = jsonBytesMax;
@@ -60,7 +68,7 @@ final class FromProtobufJson {
     }
 
     /** The converted JSON; the message itself when it is not JSON. */
-    static byte[] json(MessageShape shape, byte[] message, OmittedValue omitted) {
+    static byte[] json(MessageShape shape, byte[] message, OmittedValue omitted, boolean isExact) {
         var max = Codec.jsonBytesMax(message.length);
         try {
             StrictText.of(message, 0, message.length);
@@ -69,7 +77,7 @@ final class FromProtobufJson {
                             JsonInput.read(
                                     read,
                                     in ->
-                                            new FromProtobufJson(in, out, max, omitted)
+                                            new FromProtobufJson(in, out, max, omitted, isExact)
                                                     .document(shape)),
                     message.length == 0 ? EMPTY_OBJECT : message);
         } catch (IllegalArgumentException noJson) {
@@ -204,7 +212,7 @@ final class FromProtobufJson {
 
     private void entries(FieldShape field, @Nullable String first) throws IOException {
         for (var key = first; key != null; key = in.nextFieldName()) {
-            out.name(key);
+            out.name(MapKeys.fromProtobufJson(field.keyKind(), key));
             in.nextToken();
             one(field);
         }
@@ -435,7 +443,7 @@ final class FromProtobufJson {
 
     private void wrappedMap(FieldShape field, @Nullable String first) throws IOException {
         out.beginObject();
-        if (field.name().equals(first) && field.kind() != FieldKind.MESSAGE) {
+        if (field.name().equals(first) && (isExact || field.kind() != FieldKind.MESSAGE)) {
             if (in.nextToken() == JsonToken.START_OBJECT) {
                 entries(field, in.nextFieldName());
                 skipRest();

@@ -34,7 +34,7 @@ record ProtobufJson(boolean isExact, OmittedValue omitted) implements Codec {
     /** Returns invalid JSON unchanged: its reader reports where it breaks. */
     @Override
     public byte[] toJson(MessageShape shape, byte[] message) {
-        return FromProtobufJson.json(shape, message, omitted);
+        return FromProtobufJson.json(shape, message, omitted, isExact);
     }
 
     @Override

@@ -224,9 +224,24 @@ final class ProtobufReader {
     private String key(MessageShape entry, int at) {
         int mark = scan.mark();
         var found = scan.fields(entry, at, at);
-        var key = found.first(0) == ProtobufScan.NONE ? "" : string(found.last(0));
+        var kind = entry.fields().getFirst().kind();
+        var key =
+                found.first(0) == ProtobufScan.NONE ? MapKeys.zero(kind) : key(kind, found.last(0));
         scan.release(mark);
         return key;
+    }
+
+    private String key(FieldKind kind, int entry) {
+        if (kind == FieldKind.STRING) {
+            return string(entry);
+        }
+        var number = new WireInput(in);
+        number.at = scan.begin(entry);
+        try {
+            return MapKeys.read(number, kind);
+        } catch (FallbackToJson tooLarge) {
+            throw scan.malformed("has a key of more than 32 bits");
+        }
     }
 
     private String string(int entry) {

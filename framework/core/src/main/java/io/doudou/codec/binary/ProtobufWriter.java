@@ -117,8 +117,7 @@ final class ProtobufWriter {
         JsonInput.expect(in, JsonToken.START_OBJECT);
         for (var key = in.nextFieldName(); key != null; key = in.nextFieldName()) {
             int begin = begin(field.number());
-            tag(1, ProtobufWire.LENGTH);
-            text(key);
+            MapKeys.write(out, field.keyKind(), key);
             in.nextToken();
             one(field, VALUE, in);
             out.endLength(begin);

@@ -59,6 +59,9 @@ final class ToProtobufJson {
     }
 
     private static boolean differs(FieldShape field, Set<MessageShape> seen) {
+        if (field.isMap() && MapKeys.isUnsigned(field.keyKind())) {
+            return true;
+        }
         return switch (field.kind()) {
             case UINT64, FIXED64 -> true;
             case MESSAGE -> differs(field.message(), seen);
@@ -188,7 +191,7 @@ final class ToProtobufJson {
             node.members()
                     .forEach(
                             (key, value) -> {
-                                out.name(key);
+                                out.name(MapKeys.toProtobufJson(field.keyKind(), key));
                                 one(field, value);
                             });
             out.endObject();

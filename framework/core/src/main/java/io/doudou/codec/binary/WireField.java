@@ -51,6 +51,9 @@ final class WireField {
     final boolean isList;
     final boolean isMap;
 
+    /** The type of the keys, for a map and its values. */
+    final FieldKind keyKind;
+
     /** The tag before each value; 0 if there is none. */
     final int tag;
 
@@ -89,6 +92,7 @@ final class WireField {
         this.messageShape = messageShape;
         this.isList = role == Role.FIELD && shape != null && shape.isRepeated();
         this.isMap = role == Role.FIELD && shape != null && shape.isMap();
+        this.keyKind = shape != null && shape.isMap() ? shape.keyKind() : FieldKind.STRING;
         var isMany = isList || isMap;
         this.kind = shape == null || isMany ? FieldKind.MESSAGE : shape.kind();
         this.form = messageShape == null || isMany ? null : messageShape.form();

@@ -41,8 +41,6 @@ final class WireReader extends JsonReader {
     /** The longest key of a map in characters; the limit of JSON is larger. */
     private static final int KEY_CHARS_MAX = 1 << 12;
 
-    private static final int KEY_TAG = 1 << 3 | ProtobufWire.LENGTH;
-
     /** The bytes of the message, and how far they were read. */
     private final WireInput in;
 
@@ -337,7 +335,7 @@ final class WireReader extends JsonReader {
         int outer = in.limit;
         int end = in.end();
         in.limit = end;
-        var key = in.takeTag(KEY_TAG) ? key() : "";
+        var key = key(one.keyKind);
         int count = into.size();
         charge(one.jsonChars);
         if (in.takeTag(one.tag)) {
@@ -353,8 +351,8 @@ final class WireReader extends JsonReader {
         close(outer);
     }
 
-    private String key() {
-        var key = in.text();
+    private String key(FieldKind kind) {
+        var key = in.takeTag(MapKeys.tag(kind)) ? MapKeys.read(in, kind) : MapKeys.zero(kind);
         if (key.length() > KEY_CHARS_MAX) {
             throw new FallbackToJson();
         }

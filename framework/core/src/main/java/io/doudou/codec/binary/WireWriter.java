@@ -40,7 +40,6 @@ final class WireWriter extends JsonWriter {
     private static final int CHARS_MAX = 1000;
 
     private static final int UNCACHED = -1;
-    private static final int KEY_TAG = 1 << 3 | ProtobufWire.LENGTH;
 
     private final ByteOutput out;
 
@@ -462,7 +461,7 @@ final class WireWriter extends JsonWriter {
                 throw new FallbackToJson();
             }
             int begin = out.beginMessage(many.tag);
-            out.field(KEY_TAG, entry.getKey());
+            MapKeys.write(out, many.keyKind, entry.getKey());
             goTo(many.element());
             value.write(this, entry.getValue());
             out.endLength(begin);

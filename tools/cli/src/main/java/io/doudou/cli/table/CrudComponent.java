@@ -290,6 +290,8 @@ record CrudComponent(Table.Part part, VariableElement field) {
             case INSTANT, LOCAL_DATE -> type + ".EPOCH";
             case LOCAL_TIME, LOCAL_DATE_TIME, OFFSET_DATE_TIME -> type + ".MIN";
             case DATE_TIME -> type + ".of(%{java.time.Instant}.EPOCH)";
+            case YEAR_MONTH -> "%{java.time.YearMonth}.of(1970, 1)";
+            case URI -> "%{java.net.URI}.create(\"\")";
             case ZONED_DATE_TIME -> "%{java.time.OffsetDateTime}.MIN.toZonedDateTime()";
         };
     }

@@ -32,6 +32,7 @@ final class FileRules {
         boolean isUpload = use.value().type() instanceof Type.Upload;
         boolean isList =
                 use.type() instanceof Type.ListOf list
+                        && !list.isCollection()
                         && list.element().type() instanceof Type.Upload
                         && !list.element().nullable()
                         && !use.nullable();

@@ -55,6 +55,7 @@ final class PlaceRules {
     private void checkSeparator(Parameter parameter) {
         boolean isList =
                 parameter.use().type() instanceof Type.ListOf list
+                        && !list.isCollection()
                         && list.element().type().isScalar()
                         && !list.element().nullable()
                         && !parameter.use().nullable();

@@ -30,6 +30,8 @@ public enum ScalarKind {
     DATE_TIME("io.doudou.time.DateTime", "string", "date-time"),
     /** ISO 8601, {@code PT1M30S}. */
     DURATION("java.time.Duration", "string", "duration"),
+    YEAR_MONTH("java.time.YearMonth", "string", ""),
+    URI("java.net.URI", "string", "uri-reference"),
     /** A {@code byte[]} in base64. */
     BYTES("byte[]", "string", "byte");
 

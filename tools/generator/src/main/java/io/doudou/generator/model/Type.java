@@ -58,8 +58,13 @@ public sealed interface Type {
     /** A sealed interface of records. */
     record ChoiceRef(String name) implements Reference {}
 
-    /** A {@code List}. */
-    record ListOf(TypeUse element) implements Type {}
+    /** A {@code List}, or a {@code Collection}, which is read as one. */
+    record ListOf(TypeUse element, boolean isCollection) implements Type {
+
+        public ListOf(TypeUse element) {
+            this(element, false);
+        }
+    }
 
     /** A {@code Set}, which keeps its order. */
     record SetOf(TypeUse element) implements Type {}
@@ -67,8 +72,17 @@ public sealed interface Type {
     /** An array; but {@code byte[]} is {@link ScalarKind#BYTES}. */
     record ArrayOf(TypeUse element) implements Type {}
 
-    /** A {@code Map} with {@code String} keys. */
-    record MapOf(TypeUse value) implements Type {}
+    /** A {@code Map}, whose keys are scalars. */
+    record MapOf(Type key, TypeUse value) implements Type {
+
+        public MapOf(TypeUse value) {
+            this(new Scalar(ScalarKind.STRING, false), value);
+        }
+
+        public boolean hasStringKeys() {
+            return key.is(ScalarKind.STRING);
+        }
+    }
 
     /** An {@code Optional}, {@code OptionalInt}, {@code OptionalLong} or {@code OptionalDouble}. */
     record OptionalOf(TypeUse value, Holder holder) implements Type {

@@ -96,7 +96,10 @@ public record TypeUse(
             case Type.ListOf list -> "ListOf" + list.element().label();
             case Type.SetOf set -> "SetOf" + set.element().label();
             case Type.ArrayOf array -> "ArrayOf" + array.element().label();
-            case Type.MapOf map -> "MapOf" + map.value().label();
+            case Type.MapOf map ->
+                    "MapOf"
+                            + (map.hasStringKeys() ? "" : label(map.key()) + "To")
+                            + map.value().label();
             case Type.OptionalOf optional -> "OptionalOf" + optional.value().label();
             case Type.ChangeOf change -> "ChangeOf" + change.value().label();
             case Type.StreamOf stream -> "StreamOf" + stream.element().label();

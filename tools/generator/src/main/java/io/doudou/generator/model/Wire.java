@@ -8,6 +8,8 @@ package io.doudou.generator.model;
  */
 public record Wire(int number, String type) {
 
+    private static final String MAP = "map<";
+
     /** The value for code that was not generated from a {@code .proto} file. */
     public static final Wire NONE = new Wire(-1, "");
 
@@ -23,5 +25,15 @@ public record Wire(int number, String type) {
 
     public boolean isOneof() {
         return type.equals(ONEOF);
+    }
+
+    /** The type of the keys in {@code map<sint32>}, which the type of the values may follow. */
+    public String keyType() {
+        return type.startsWith(MAP) ? type.substring(MAP.length(), type.indexOf('>')) : "string";
+    }
+
+    /** The type without that of a map's keys. */
+    public String valueType() {
+        return type.substring(type.indexOf('>') + 1).strip();
     }
 }

@@ -15,7 +15,6 @@ final class Advice {
                     Map.entry("java.lang.CharSequence", "String"),
                     Map.entry("java.lang.Void", "void"),
                     Map.entry("java.lang.Iterable", "List"),
-                    Map.entry("java.util.Collection", "List"),
                     Map.entry("java.util.ArrayList", "List"),
                     Map.entry("java.util.LinkedList", "List"),
                     Map.entry("java.util.Iterator", "List"),
@@ -33,7 +32,6 @@ final class Advice {
                     Map.entry("java.sql.Timestamp", "java.time.Instant"),
                     Map.entry("java.sql.Date", "java.time.LocalDate"),
                     Map.entry("java.sql.Time", "java.time.LocalTime"),
-                    Map.entry("java.net.URI", "String"),
                     Map.entry("java.net.URL", "String"),
                     Map.entry("java.io.File", "Upload to receive a file, Download to send one"),
                     Map.entry(

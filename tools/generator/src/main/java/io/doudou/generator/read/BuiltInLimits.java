@@ -23,6 +23,7 @@ final class BuiltInLimits {
             Set.of(
                     ScalarKind.INSTANT,
                     ScalarKind.LOCAL_DATE,
+                    ScalarKind.YEAR_MONTH,
                     ScalarKind.LOCAL_TIME,
                     ScalarKind.LOCAL_DATE_TIME,
                     ScalarKind.OFFSET_DATE_TIME,

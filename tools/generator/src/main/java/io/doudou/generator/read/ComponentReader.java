@@ -138,7 +138,7 @@ final class ComponentReader {
         if (!context.annotations().has(component, OTHER_MEMBERS)) {
             return annotated;
         }
-        if (use.nullable() || !(use.type() instanceof Type.MapOf)) {
+        if (use.nullable() || !(use.type() instanceof Type.MapOf map && map.hasStringKeys())) {
             context.reportError(site, "@OtherMembers is for a Map<String, ...> that is never null");
             return annotated;
         }

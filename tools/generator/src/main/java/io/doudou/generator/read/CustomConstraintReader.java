@@ -164,7 +164,8 @@ final class CustomConstraintReader {
     private Optional<TypeElement> element(Type type) {
         return switch (type) {
             case Type.Scalar scalar -> named(scalar.kind().javaName());
-            case Type.ListOf _ -> named("java.util.List");
+            case Type.ListOf list ->
+                    named(list.isCollection() ? "java.util.Collection" : "java.util.List");
             case Type.SetOf _ -> named("java.util.Set");
             case Type.MapOf _ -> named("java.util.Map");
             case Type.Upload _ -> named("io.doudou.service.Upload");

@@ -62,10 +62,11 @@ enum NumberEncoding {
     Optional<Type> applyTo(Type type) {
         return switch (type) {
             case Type.Scalar scalar -> scalar(scalar);
-            case Type.ListOf list -> applyTo(list.element(), Type.ListOf::new);
+            case Type.ListOf list ->
+                    applyTo(list.element(), each -> new Type.ListOf(each, list.isCollection()));
             case Type.SetOf set -> applyTo(set.element(), Type.SetOf::new);
             case Type.ArrayOf array -> applyTo(array.element(), Type.ArrayOf::new);
-            case Type.MapOf map -> applyTo(map.value(), Type.MapOf::new);
+            case Type.MapOf map -> applyTo(map.value(), each -> new Type.MapOf(map.key(), each));
             case Type.OptionalOf optional ->
                     applyTo(
                             optional.value(),

@@ -160,6 +160,13 @@ public final class TableReader extends ModelReader {
                     here,
                     "no column has the type Object: write a record, or a String for any JSON");
         }
+        if (use.value().type().is(ScalarKind.URI) || use.value().type().is(ScalarKind.YEAR_MONTH)) {
+            reading.reportError(
+                    here,
+                    "no column has the type "
+                            + use.present().label()
+                            + ": write a String, or a LocalDate for a month");
+        }
         if (!use.value().type().isScalar()) {
             // The value is kept as JSON.
             var body = Parameter.body(name, use, here.origin());

@@ -228,6 +228,7 @@ final class TypeReader {
         }
         return switch (name) {
             case "java.util.List" -> new Type.ListOf(argument(type, 0, site));
+            case "java.util.Collection" -> new Type.ListOf(argument(type, 0, site), true);
             case "java.util.Set" -> new Type.SetOf(argument(type, 0, site));
             case "java.util.Map" -> map(type, site);
             case "java.util.Optional" ->
@@ -263,14 +264,26 @@ final class TypeReader {
 
     private Type map(DeclaredType type, Site site) {
         var key = argument(type, 0, site);
-        if (!key.type().is(ScalarKind.STRING) || key.nullable() || !key.constraints().isEmpty()) {
+        var value = argument(type, 1, site);
+        if (key.nullable() || !key.constraints().isEmpty()) {
             problems.add(
                     site,
-                    "the keys of a JSON object are strings: write Map<String, "
-                            + JavaNames.simple(type.getTypeArguments().get(1))
-                            + ">");
+                    "the keys of a map are never null, and are not validated: remove their"
+                            + " annotations");
         }
-        return new Type.MapOf(argument(type, 1, site));
+        if (!key.type().isScalar() || key.type().is(ScalarKind.BYTES)) {
+            problems.add(
+                    site,
+                    "the keys of a JSON object are strings: write a String, a number, an enum, a"
+                            + " UUID or a time as the key");
+            return new Type.MapOf(value);
+        }
+        // A key is text whatever the format of numbers is.
+        return new Type.MapOf(
+                key.type() instanceof Type.Scalar scalar
+                        ? new Type.Scalar(scalar.kind(), false)
+                        : key.type(),
+                value);
     }
 
     private Type optional(ScalarKind kind, Type.OptionalOf.Holder holder) {

@@ -21,6 +21,7 @@ public record Field(
         String type,
         boolean isFixed,
         boolean hasDefault,
+        String keyType,
         String doc,
         Origin origin) {
 
@@ -34,7 +35,7 @@ public record Field(
             boolean isFixed,
             String doc,
             Origin origin) {
-        this(number, name, cardinality, kind, type, isFixed, false, doc, origin);
+        this(number, name, cardinality, kind, type, isFixed, false, "string", doc, origin);
     }
 
     /** Whether the field has one of protobuf's well-known types. */
@@ -44,23 +45,46 @@ public record Field(
 
     /** A copy with another cardinality. */
     Field with(Cardinality other) {
-        return new Field(number, name, other, kind, type, isFixed, hasDefault, doc, origin);
+        return new Field(
+                number, name, other, kind, type, isFixed, hasDefault, keyType, doc, origin);
     }
 
     /** A copy with or without {@code @Default}. */
     Field withDefault(boolean other) {
-        return new Field(number, name, cardinality, kind, type, isFixed, other, doc, origin);
+        return new Field(
+                number, name, cardinality, kind, type, isFixed, other, keyType, doc, origin);
+    }
+
+    /** A copy of a map with another protobuf type for its keys. */
+    Field keyedBy(String other) {
+        return new Field(
+                number, name, cardinality, kind, type, isFixed, hasDefault, other, doc, origin);
+    }
+
+    /** Whether it is a map whose keys are numbers or booleans in protobuf. */
+    public boolean isKeyed() {
+        return !keyType.equals("string");
     }
 
     /** A copy with another field number. */
     Field withNumber(int other) {
-        return new Field(other, name, cardinality, kind, type, isFixed, hasDefault, doc, origin);
+        return new Field(
+                other, name, cardinality, kind, type, isFixed, hasDefault, keyType, doc, origin);
     }
 
     /** A copy with another message or enum name as its type. */
     Field withType(String otherType) {
         return new Field(
-                number, name, cardinality, kind, otherType, isFixed, hasDefault, doc, origin);
+                number,
+                name,
+                cardinality,
+                kind,
+                otherType,
+                isFixed,
+                hasDefault,
+                keyType,
+                doc,
+                origin);
     }
 
     /**
@@ -76,7 +100,7 @@ public record Field(
         return switch (cardinality) {
             case ONE, OPTIONAL -> one;
             case MANY, OPTIONAL_MANY -> "repeated " + one;
-            case MAP, OPTIONAL_MAP -> "map<string, " + one + ">";
+            case MAP, OPTIONAL_MAP -> "map<" + keyType + ", " + one + ">";
         };
     }
 }

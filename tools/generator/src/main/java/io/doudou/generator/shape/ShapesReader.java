@@ -303,7 +303,7 @@ public final class ShapesReader {
             Wire wire,
             String doc,
             Origin origin) {
-        if (wire.type().equals(FIELD_MASK)) {
+        if (wire.valueType().equals(FIELD_MASK)) {
             fields.add(fieldMask(wire.number(), name, doc, origin));
             return;
         }
@@ -315,7 +315,8 @@ public final class ShapesReader {
         var kind = valueType.kind();
         boolean isFixed = wire.isFromProto();
         fields.add(
-                new Field(number, name, cardinality, kind, valueType.type(), isFixed, doc, origin));
+                new Field(number, name, cardinality, kind, valueType.type(), isFixed, doc, origin)
+                        .keyedBy(wire.keyType()));
     }
 
     /** {@code FieldMask}, the only well-known type that is a list in Java. */
@@ -378,11 +379,11 @@ public final class ShapesReader {
     }
 
     private ValueType type(Type type, Wire wire) {
-        if (wire.type().startsWith(Shapes.WELL_KNOWN)) {
-            return new ValueType(FieldKind.MESSAGE, wellKnown(wire.type(), type));
+        if (wire.valueType().startsWith(Shapes.WELL_KNOWN)) {
+            return new ValueType(FieldKind.MESSAGE, wellKnown(wire.valueType(), type));
         }
-        if (type instanceof Type.Scalar && !wire.type().isEmpty()) {
-            return new ValueType(FieldKind.valueOf(wire.type().toUpperCase(Locale.ROOT)), "");
+        if (type instanceof Type.Scalar && !wire.valueType().isEmpty()) {
+            return new ValueType(FieldKind.valueOf(wire.valueType().toUpperCase(Locale.ROOT)), "");
         }
         return type(type);
     }
@@ -447,7 +448,7 @@ public final class ShapesReader {
             case LONG, CLAMPED_LONG -> FieldKind.INT64;
             case FLOAT -> FieldKind.FLOAT;
             case DOUBLE -> FieldKind.DOUBLE;
-            case STRING -> FieldKind.STRING;
+            case STRING, URI -> FieldKind.STRING;
             case DECIMAL, BIG_INTEGER -> FieldKind.DECIMAL;
             case BYTES -> FieldKind.BYTES;
             case CHAR,
@@ -458,6 +459,7 @@ public final class ShapesReader {
                     LOCAL_DATE_TIME,
                     OFFSET_DATE_TIME,
                     ZONED_DATE_TIME,
+                    YEAR_MONTH,
                     DATE_TIME,
                     DURATION ->
                     FieldKind.TEXT;

@@ -33,7 +33,10 @@ final class ValueText {
             case Type.ListOf list -> "list<" + type(list.element()) + ">";
             case Type.ArrayOf array -> "list<" + type(array.element()) + ">";
             case Type.SetOf set -> "set<" + type(set.element()) + ">";
-            case Type.MapOf map -> "map<" + type(map.value()) + ">";
+            case Type.MapOf map ->
+                    (map.hasStringKeys() ? "map<" : "map-by-" + type(map.key()) + "<")
+                            + type(map.value())
+                            + ">";
             case Type.ChangeOf change -> "change<" + type(change.value()) + ">";
             case Type.StreamOf stream -> "stream<" + type(stream.element()) + ">";
             case Type.OptionalOf optional -> type(optional.value().type());

@@ -128,6 +128,13 @@ final class CodecNames {
         return CodeBlock.of("$T.$L", pieces.owner(of(type)), scalar(type));
     }
 
+    /** A reference to the {@code Scalar} of a map's keys. */
+    CodeBlock keys(Type.MapOf map) {
+        return map.key() instanceof Type.Scalar scalar
+                ? CodeBlock.of("$T.$L", ModuleClasses.SCALAR, scalar.kind())
+                : codec((Type.EnumRef) map.key());
+    }
+
     /** A reference to a member generated for a type, for use within the codec classes. */
     CodeBlock member(Type type, String name) {
         return member(of(type), name);

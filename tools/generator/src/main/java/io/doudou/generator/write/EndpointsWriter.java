@@ -144,6 +144,8 @@ public final class EndpointsWriter {
                     LOCAL_DATE_TIME,
                     OFFSET_DATE_TIME,
                     ZONED_DATE_TIME,
+                    YEAR_MONTH,
+                    URI,
                     DATE_TIME,
                     DURATION ->
                     "string";

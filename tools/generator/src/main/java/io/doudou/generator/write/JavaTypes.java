@@ -16,6 +16,7 @@ import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 
 import java.io.InputStream;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -88,14 +89,13 @@ final class JavaTypes {
         return switch (type) {
             case Type.Scalar scalar -> scalar(scalar);
             case Type.Reference reference -> declared(service.declaration(reference));
-            case Type.ListOf list -> generic(List.class, list.element());
+            case Type.ListOf list ->
+                    generic(list.isCollection() ? Collection.class : List.class, list.element());
             case Type.SetOf set -> generic(Set.class, set.element());
             case Type.ArrayOf array -> ArrayTypeName.of(of(array.element()));
             case Type.MapOf map ->
                     ParameterizedTypeName.get(
-                            ClassName.get(Map.class),
-                            ClassName.get(String.class),
-                            boxed(map.value()));
+                            ClassName.get(Map.class), of(map.key()), boxed(map.value()));
             case Type.OptionalOf optional -> optional(optional);
             case Type.ChangeOf change ->
                     ParameterizedTypeName.get(ModuleClasses.CHANGE, boxed(change.value()));

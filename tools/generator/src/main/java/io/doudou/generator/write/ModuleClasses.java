@@ -104,6 +104,8 @@ final class ModuleClasses {
                     LOCAL_DATE_TIME,
                     OFFSET_DATE_TIME,
                     ZONED_DATE_TIME,
+                    YEAR_MONTH,
+                    URI,
                     DATE_TIME,
                     DURATION,
                     BYTES ->

@@ -142,6 +142,8 @@ final class ReadCode {
                             function(list.element()));
             case Type.SetOf set -> CodeBlock.of("in.set($L)", function(set.element()));
             case Type.ArrayOf array -> array(array);
+            case Type.MapOf map when !map.hasStringKeys() ->
+                    CodeBlock.of("in.map($L, $L)", names.keys(map), function(map.value()));
             case Type.MapOf map -> CodeBlock.of("in.map($L)", function(map.value()));
             case Type.OptionalOf optional -> optional(optional);
             case Type.ChangeOf change -> change(change.value());

@@ -17,7 +17,8 @@ final class ScalarSchema {
             "-?P(?!$)(-?[0-9]{1,12}D)?(T(?!$)(-?[0-9]{1,15}H)?(-?[0-9]{1,15}M)?"
                     + "(-?[0-9]{1,18}(\\.[0-9]{1,9})?S)?)?";
 
-    private static final String DATE = "[0-9]{4}-(0[1-9]|1[0-2])-(0[1-9]|[12][0-9]|3[01])";
+    private static final String MONTH = "[0-9]{4}-(0[1-9]|1[0-2])";
+    private static final String DATE = MONTH + "-(0[1-9]|[12][0-9]|3[01])";
 
     private static final String TIME =
             "([01][0-9]|2[0-3]):[0-5][0-9](:[0-5][0-9](\\.[0-9]{1,9})?)?";
@@ -73,6 +74,7 @@ final class ScalarSchema {
             case SHORT -> range(Short.MIN_VALUE, Short.MAX_VALUE);
             case FLOAT -> range(FLOAT_MAX.negate(), FLOAT_MAX);
             case CHAR -> List.of(new Limit.Length(1, 1), new Limit.Matches(CHAR, Set.of()));
+            case YEAR_MONTH -> List.of(new Limit.Matches(MONTH, Set.of()));
             case DURATION -> List.of(new Limit.Matches(DURATION, Set.of()));
             case LOCAL_TIME -> List.of(new Limit.Matches(TIME, Set.of()));
             case LOCAL_DATE_TIME -> List.of(new Limit.Matches(DATE + "T" + TIME, Set.of()));

@@ -45,7 +45,7 @@ final class SchemaWriter {
             case Type.ListOf list -> ofElements(list.element(), use, doc);
             case Type.ArrayOf array -> ofElements(array.element(), use, doc);
             case Type.SetOf set -> ofElements(set.element(), use, doc).put("uniqueItems", true);
-            case Type.MapOf map -> ofEntries(map.value(), use, doc);
+            case Type.MapOf map -> ofEntries(map.value(), use, joined(doc, keys(map)));
             case Type.OptionalOf optional -> ofValue(orNull(optional.value()), doc);
             case Type.ChangeOf change -> ofValue(change.value(), doc);
             case Type.Anything _ -> Json.object().putIfNotEmpty("description", doc);
@@ -124,6 +124,13 @@ final class SchemaWriter {
         var limits = new SchemaLimits(Measure.ELEMENTS);
         return constrained(dialect.type("array", use.nullable()), limits, use, doc)
                 .put("items", ofValue(element, ""));
+    }
+
+    /** In words, because OpenAPI 3.0 has no schema for names. */
+    private static String keys(Type.MapOf map) {
+        return map.hasStringKeys()
+                ? ""
+                : "The keys are of the type " + TypeUse.of(map.key()).label() + ".";
     }
 
     private Json.Members ofEntries(TypeUse value, TypeUse use, String doc) {

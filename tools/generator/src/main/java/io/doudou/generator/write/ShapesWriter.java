@@ -138,7 +138,7 @@ final class ShapesWriter {
     private static boolean isPlain(Message message) {
         int next = 1;
         for (var field : message.fields()) {
-            if (field.number() != next++ || field.hasDefault()) {
+            if (field.number() != next++ || field.hasDefault() || field.isKeyed()) {
                 return false;
             }
         }
@@ -169,6 +169,12 @@ final class ShapesWriter {
                 code.add(".at($L)", field.number());
             }
             code.add(field(field)).add(field.hasDefault() ? ".withDefault()" : "");
+            if (field.isKeyed()) {
+                code.add(
+                        ".keyedBy($T.$L)",
+                        ModuleClasses.FIELD_KIND,
+                        field.keyType().toUpperCase(Locale.ROOT));
+            }
             next = field.number() + 1;
         }
         return code.build();

@@ -112,6 +112,9 @@ final class WriteCode {
                             "out.list($L, $L)",
                             FlatValues.list(array, value),
                             function(array.element()));
+            case Type.MapOf map when !map.hasStringKeys() ->
+                    CodeBlock.of(
+                            "out.map($L, $L, $L)", names.keys(map), value, function(map.value()));
             case Type.MapOf map -> CodeBlock.of("out.map($L, $L)", value, function(map.value()));
             case Type.Anything _ -> CodeBlock.of("out.any($L)", value);
             case Type.OptionalOf _,
