@@ -18,6 +18,7 @@
 
   <properties>
     <doudou.main>parcels.v1.Depot</doudou.main>
+    <doudou.defaults>0.3.0</doudou.defaults>
   </properties>
 
   <dependencies>
@@ -60,6 +61,7 @@
               <artifactId>doudou-protoc</artifactId>
               <version>${doudou.version}</version>
               <mainClass>io.doudou.protoc.ProtocPlugin</mainClass>
+              <options>defaults=${doudou.defaults}</options>
             </jvmMavenPlugin>
           </jvmMavenPlugins>
         </configuration>

@@ -46,6 +46,7 @@
       <artifactId>doudou-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Google's JSON mapping, to compare ours with. -->
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java-util</artifactId>

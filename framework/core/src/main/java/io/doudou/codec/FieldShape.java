@@ -22,6 +22,7 @@ public final class FieldShape {
     private final Cardinality cardinality;
     private final String type;
     private final boolean hasDefault;
+    private final boolean isUnpacked;
     private final Map<String, MessageShape> messages;
     private final Map<String, EnumShape> enums;
     private final @Nullable MessageShape entry;
@@ -46,12 +47,14 @@ public final class FieldShape {
         this.cardinality = cardinality;
         this.type = type;
         this.hasDefault = hasDefault;
+        this.isUnpacked = false;
         this.messages = messages;
         this.enums = enums;
         this.entry = isMap() ? entryShape(FieldKind.STRING) : null;
     }
 
-    private FieldShape(FieldShape from, boolean hasDefault, @Nullable MessageShape entry) {
+    private FieldShape(
+            FieldShape from, boolean hasDefault, boolean isUnpacked, @Nullable MessageShape entry) {
         this.number = from.number;
         this.name = from.name;
         this.kind = from.kind;
@@ -60,6 +63,7 @@ public final class FieldShape {
         this.messages = from.messages;
         this.enums = from.enums;
         this.entry = entry;
+        this.isUnpacked = isUnpacked;
         this.hasDefault = hasDefault;
     }
 
@@ -72,11 +76,15 @@ public final class FieldShape {
     }
 
     FieldShape withDefault() {
-        return new FieldShape(this, true, entry);
+        return new FieldShape(this, true, isUnpacked, entry);
     }
 
     FieldShape keyedBy(FieldKind keys) {
-        return new FieldShape(this, hasDefault, entryShape(keys));
+        return new FieldShape(this, hasDefault, isUnpacked, entryShape(keys));
+    }
+
+    FieldShape unpacked() {
+        return new FieldShape(this, hasDefault, true, entry);
     }
 
     /** The field number, from 1; for a {@code oneof}, the smallest number of its fields. */
@@ -110,6 +118,11 @@ public final class FieldShape {
     /** Whether the field is repeated. */
     public boolean isRepeated() {
         return cardinality == Cardinality.MANY || cardinality == Cardinality.OPTIONAL_MANY;
+    }
+
+    /** Whether protobuf writes each of its repeated numbers with a tag, as proto2 does. */
+    public boolean isUnpacked() {
+        return isUnpacked;
     }
 
     /** Whether the field is a map. */

@@ -34,6 +34,35 @@ public abstract class JsonObject {
         return Remainder.NONE;
     }
 
+    /** Makes this object collect its {@link #unknownFields}; call it before {@link #next}. */
+    public void keepUnknownFields() {}
+
+    /** After the end: the protobuf fields that none of the components holds. */
+    public UnknownFields unknownFields() {
+        return UnknownFields.NONE;
+    }
+
+    /** For readers of protobuf: wraps encoded fields, and takes ownership of the array. */
+    protected static UnknownFields unknownFieldsOf(byte[] encoded) {
+        return UnknownFields.of(encoded);
+    }
+
+    /**
+     * After the end of an object that keeps unknown fields: whether its record must be passed to
+     * {@link #merge}.
+     */
+    public boolean needsMerge() {
+        return false;
+    }
+
+    /**
+     * Returns the record with those of its unknown fields as components that only the sender did
+     * not know.
+     */
+    public <T> T merge(MessageMerge<T> merge, T record) {
+        return record;
+    }
+
     /** After the end: whether this object and everything in it was valid. */
     public abstract boolean complete();
 

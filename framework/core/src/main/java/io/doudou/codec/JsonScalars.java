@@ -58,7 +58,8 @@ final class JsonScalars {
         if (scalar == Scalar.BYTES && cursor.isAt(JsonToken.VALUE_NULL)) {
             return scalar.parse("");
         }
-        if (!cursor.isAt(JsonToken.VALUE_STRING)) {
+        if (!cursor.isAt(JsonToken.VALUE_STRING)
+                && !(scalar.isNumberedEnum() && cursor.isAt(JsonToken.VALUE_NUMBER_INT))) {
             return cursor.mismatch(scalar.rule(), JsonCursor.<T>placeholder());
         }
         try {

@@ -50,6 +50,9 @@ final class JsonTextObject extends JsonObject {
     /** Null unless the record has a remainder. */
     private @Nullable RemainderReader remainder;
 
+    /** Null unless the record has unknown fields. */
+    private @Nullable UnknownFieldsReader unknown;
+
     private JsonTextObject(JsonTextReader reader, JsonFields fields, State state) {
         this.reader = reader;
         this.cursor = reader.cursor();
@@ -99,6 +102,34 @@ final class JsonTextObject extends JsonObject {
     @Override
     public Remainder remainder(@Nullable Object[] values) {
         return remainder == null ? Remainder.NONE : remainder.remainder(values);
+    }
+
+    @Override
+    public void keepUnknownFields() {
+        if (state != State.ENDED) {
+            unknown = new UnknownFieldsReader(reader.unknownFields);
+            reader.unknownFields = unknown;
+        }
+    }
+
+    @Override
+    public UnknownFields unknownFields() {
+        return unknown == null ? UnknownFields.NONE : unknown.fields();
+    }
+
+    @Override
+    public boolean needsMerge() {
+        return unknown != null && unknown.needsMerge();
+    }
+
+    @Override
+    public <T> T merge(MessageMerge<T> merge, T record) {
+        try {
+            return unknown == null ? record : unknown.merge(merge, record);
+        } catch (IllegalArgumentException invalid) {
+            rejected(invalid);
+            return record;
+        }
     }
 
     @Override
@@ -191,6 +222,9 @@ final class JsonTextObject extends JsonObject {
             cursor.tokens().next();
             return fields.restIndex();
         }
+        if (unknown != null && unknown.take(name, cursor)) {
+            return UNKNOWN;
+        }
         cursor.countUnknown(1);
         // A newer service may respond with more members.
         if (fields.refuses(name) && cursor.origin().checksConstraints()) {
@@ -259,6 +293,9 @@ final class JsonTextObject extends JsonObject {
 
     private void end() {
         state = State.ENDED;
+        if (unknown != null) {
+            reader.unknownFields = unknown.outer();
+        }
         if (!fields.areAllRequiredIn(seen)) {
             noteMissing();
         }

@@ -38,6 +38,9 @@ final class JsonTextReader extends JsonReader {
      */
     private String namedCase = "";
 
+    /** That of the innermost open object which keeps unknown fields. */
+    @Nullable UnknownFieldsReader unknownFields;
+
     JsonTextReader(JsonCursor cursor) {
         this.cursor = cursor;
     }

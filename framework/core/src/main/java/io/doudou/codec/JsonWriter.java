@@ -165,6 +165,14 @@ public abstract class JsonWriter {
         remainder.reportOmitted(fields, record);
     }
 
+    /** Writes the unknown fields of a record, after all others. */
+    public void unknownFields(UnknownFields fields) {
+        if (!fields.isEmpty()) {
+            name(UnknownFields.MEMBER);
+            scalar(Scalar.UNKNOWN_FIELDS, fields);
+        }
+    }
+
     /**
      * Writes null, or any value that {@link JsonReader#any} can return.
      *

@@ -50,6 +50,7 @@ public final class MessageShape {
     private final String discriminator;
     private final List<FieldShape> fields;
     private final boolean isFromJava;
+    private final boolean keepsUnknownFields;
     private final Map<String, FieldShape> byName = new HashMap<>();
     private final Map<Class<?>, Object> derived = new ConcurrentHashMap<>();
 
@@ -59,6 +60,17 @@ public final class MessageShape {
             String discriminator,
             List<FieldShape> fields,
             boolean isFromJava) {
+        this(name, form, discriminator, fields, isFromJava, false);
+    }
+
+    MessageShape(
+            String name,
+            Form form,
+            String discriminator,
+            List<FieldShape> fields,
+            boolean isFromJava,
+            boolean keepsUnknownFields) {
+        this.keepsUnknownFields = keepsUnknownFields;
         this.name = name;
         this.form = form;
         this.discriminator = discriminator;
@@ -90,6 +102,11 @@ public final class MessageShape {
     @Experimental
     public boolean isFromJava() {
         return isFromJava;
+    }
+
+    /** Whether its JSON may have the member {@link UnknownFields#MEMBER}. */
+    public boolean keepsUnknownFields() {
+        return keepsUnknownFields;
     }
 
     /** The field of that name; null when there is none. */

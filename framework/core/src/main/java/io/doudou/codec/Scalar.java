@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
 /**
@@ -69,6 +70,11 @@ public final class Scalar<T> {
             of("a month such as 2026-11", Plain.YEAR_MONTH);
     public static final Scalar<URI> URI = of("a URI", Plain.URI);
     public static final Scalar<byte[]> BYTES = of("base64", Plain.BYTES);
+    public static final Scalar<UnknownFields> UNKNOWN_FIELDS =
+            of(
+                    "base64",
+                    text -> UnknownFields.of(BYTES.parse(text)),
+                    fields -> BYTES.format(fields.toByteArray()));
 
     private final String rule;
     private final Text<T> text;
@@ -123,6 +129,18 @@ public final class Scalar<T> {
         return new Scalar<>(oneOf(listed), new Text.OfOpenEnum<>(known, fallback, isSent));
     }
 
+    /**
+     * Returns a scalar for an enum of a {@code .proto} file.
+     *
+     * @param numbered see {@link ServiceShapes.Builder#openConstants}
+     */
+    public static <E extends OpenEnum> Scalar<E> ofNumberedEnum(
+            IntFunction<E> constants, String... numbered) {
+        var shape = new EnumShape("", numbered);
+        var rule = oneOf(List.copyOf(shape.names().values())) + ", or a number";
+        return new Scalar<>(rule, new Text.OfNumberedEnum<>(shape, constants));
+    }
+
     /** The module {@code data} recognizes an unknown constant by the beginning of this rule. */
     private static String oneOf(List<String> names) {
         return "one of " + String.join(", ", names);
@@ -169,6 +187,7 @@ public final class Scalar<T> {
         return switch (text) {
             case Text.OfPlain plain -> plain.type() == Plain.STRING || plain.type() == Plain.BYTES;
             case Text.OfEnum<?> _, Text.OfNamedEnum<?> _, Text.OfOpenEnum<?> _ -> false;
+            case Text.OfNumberedEnum<?> _ -> false;
             case Text.OfFunctions<T> _, Text.OfList<?> _ -> true;
         };
     }
@@ -191,6 +210,11 @@ public final class Scalar<T> {
         return text instanceof Text.OfEnum<?>
                 || text instanceof Text.OfNamedEnum<?>
                 || text instanceof Text.OfOpenEnum<?>;
+    }
+
+    /** Whether a JSON number stands for a constant. */
+    boolean isNumberedEnum() {
+        return text instanceof Text.OfNumberedEnum<?>;
     }
 
     /** The constant for unknown names in a response; null if there is none. */

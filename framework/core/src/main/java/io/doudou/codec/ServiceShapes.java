@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -61,6 +62,11 @@ public final class ServiceShapes {
         return enums.values();
     }
 
+    /** The message of that name, which must exist. */
+    public MessageShape message(String name) {
+        return Objects.requireNonNull(messages.get(name), name);
+    }
+
     /** The procedures by name, such as {@code Greeter.Hello}. */
     public Map<String, ProcedureShape> procedures() {
         return procedures;
@@ -93,6 +99,7 @@ public final class ServiceShapes {
         private Form form = Form.RECORD;
         private String discriminator = "";
         private boolean isFromJava;
+        private boolean keepsUnknownFields;
 
         private Builder(String packageName) {
             this.packageName = packageName;
@@ -112,6 +119,14 @@ public final class ServiceShapes {
         /** Adds an enum: its constants from number 0 on; empty for an unused number. */
         public Builder constants(String name, String... constants) {
             enums.put(name, new EnumShape(name, List.of(constants)));
+            return this;
+        }
+
+        /**
+         * Adds an {@link OpenEnum}: its constants as in {@code "PAID=1"}, each before its aliases.
+         */
+        public Builder openConstants(String name, String... numbered) {
+            enums.put(name, new EnumShape(name, numbered));
             return this;
         }
 
@@ -206,6 +221,18 @@ public final class ServiceShapes {
             return this;
         }
 
+        /** Marks the last field; see {@link FieldShape#isUnpacked}. */
+        public Builder unpacked() {
+            fields.add(fields.removeLast().unpacked());
+            return this;
+        }
+
+        /** Marks the message that was begun last as one with {@link UnknownFields}. */
+        public Builder keepUnknownFields() {
+            keepsUnknownFields = true;
+            return this;
+        }
+
         /** Adds a procedure with the names of its request and response, described before. */
         public Builder procedure(String name, String request, String response) {
             end();
@@ -236,7 +263,11 @@ public final class ServiceShapes {
 
         private void end() {
             if (!name.isEmpty()) {
-                messages.put(name, new MessageShape(name, form, discriminator, fields, isFromJava));
+                messages.put(
+                        name,
+                        new MessageShape(
+                                name, form, discriminator, fields, isFromJava, keepsUnknownFields));
+                keepsUnknownFields = false;
                 name = "";
                 next = 1;
                 fields.clear();

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -171,6 +172,21 @@ sealed interface Text<T> {
                                         value.getDeclaringClass().getSimpleName(), value.name()));
             }
             return known.format(value);
+        }
+    }
+
+    /** For an {@link OpenEnum}: a name, or the digits of a number. */
+    record OfNumberedEnum<E extends OpenEnum>(EnumShape shape, IntFunction<E> constants)
+            implements Text<E> {
+
+        @Override
+        public E parse(String text) {
+            return constants.apply(shape.parse(text));
+        }
+
+        @Override
+        public String format(E value) {
+            return shape.text(value.number());
         }
     }
 

@@ -24,7 +24,8 @@ public @interface OnWire {
 
     /**
      * The type in the {@code .proto} file, such as {@code sint32}, {@code
-     * google.protobuf.Timestamp} or {@code oneof}; empty for the Java type's default.
+     * google.protobuf.Timestamp} or {@code oneof}; empty for the Java type's default. It may begin
+     * with the label {@code required} or {@code unpacked}.
      */
     String type() default "";
 }

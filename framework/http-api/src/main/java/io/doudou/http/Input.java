@@ -3,7 +3,10 @@ package io.doudou.http;
 import io.doudou.api.Internal;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonReader;
+import io.doudou.codec.MessageShape;
 import io.doudou.codec.Scalar;
+import io.doudou.codec.UnknownFields;
+import io.doudou.codec.binary.ProtobufMerge;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Problem;
@@ -432,6 +435,27 @@ public final class Input {
         var message = failure.getMessage();
         problems.add(name, message == null ? "is not valid" : message);
         return Fault.invalid(problems.list());
+    }
+
+    /**
+     * Builds a message whose fields are query parameters, with its unknown fields.
+     *
+     * @throws Fault when these are not valid
+     */
+    public <T> T withUnknownFields(
+            MessageShape shape, JsonCodec<T> codec, Function<UnknownFields, T> make) {
+        var unknown = query(UnknownFields.MEMBER).optional(Scalar.UNKNOWN_FIELDS);
+        throwIfInvalid();
+        if (unknown == null) {
+            return make.apply(UnknownFields.NONE);
+        }
+        var merge = new ProtobufMerge<>(shape, codec);
+        try {
+            var record = make.apply(unknown);
+            return merge.knowsAnyOf(unknown) ? merge.merged(record) : record;
+        } catch (IllegalArgumentException invalid) {
+            throw rejected("query", invalid);
+        }
     }
 
     /** Records a problem for each parameter of the query that has none of these names. */

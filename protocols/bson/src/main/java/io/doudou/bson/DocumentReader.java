@@ -6,6 +6,7 @@ import io.doudou.codec.FieldShape;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.binary.LostFields;
 import io.doudou.fault.Malformed;
 
 import org.bson.BSONException;
@@ -119,6 +120,9 @@ final class DocumentReader {
                 anyValue(FieldKind.TEXT);
             } else {
                 in.skipValue();
+                if (shape != null) {
+                    LostFields.unknownMember(shape);
+                }
             }
         }
         in.readEndDocument();
@@ -217,7 +221,7 @@ final class DocumentReader {
     /** Go writes enums as numbers; converts a known number to its name. */
     private void constant(FieldShape field, int number) {
         var names = field.enumeration().constants();
-        if (number >= 0 && number < names.size()) {
+        if (number >= 0 && number < names.size() && !field.enumeration().isOpen()) {
             out.value(names.get(number));
         } else {
             out.value((long) number);

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.core.JsonToken;
 
 import io.doudou.codec.FieldShape;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.binary.LostFields;
 
 import org.bson.BsonBinary;
 import org.bson.BsonBinaryWriter;
@@ -98,6 +99,7 @@ final class DocumentWriter {
             var field = shape.field(name);
             if (field == null) {
                 in.skipChildren();
+                LostFields.notWritten(shape, name, "BSON");
             } else {
                 out.writeName(isForGo ? exported(name) : name);
                 field(field);
@@ -174,12 +176,7 @@ final class DocumentWriter {
             out.writeString(name);
             return;
         }
-        int number = field.enumeration().number(name);
-        if (number < 0) {
-            throw new IllegalArgumentException(
-                    name + " is none of " + field.enumeration().constants());
-        }
-        out.writeInt32(number);
+        out.writeInt32(field.enumeration().parse(name));
     }
 
     /** Reads an integer, also in quotation marks, as browsers need for 64 bits. */

@@ -9,6 +9,7 @@ import io.doudou.codec.ServiceShapes;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -47,7 +48,7 @@ final class DescriptorWriter {
                     var constants =
                             shapes.enums().entrySet().stream()
                                     .filter(each -> outerOf(each.getKey()).equals(outer))
-                                    .map(each -> each.getValue().constants())
+                                    .map(each -> List.copyOf(each.getValue().names().values()))
                                     .toList();
                     return new ProtoNames(types, constants);
                 });
@@ -140,12 +141,15 @@ final class DescriptorWriter {
     private ProtoFields enumeration(EnumShape shape) {
         var type = shapes.name(shape);
         var written = new ProtoFields().text(1, simple(type));
-        for (int number = 0; number < shape.constants().size(); number++) {
-            var constant = shape.constants().get(number);
-            if (!constant.isEmpty()) {
-                var name = names(outerOf(type)).constant(simple(type), constant);
-                written.message(2, new ProtoFields().text(1, name).anyNumber(2, number));
-            }
+        var constants = new LinkedHashMap<Integer, String>();
+        // The file is proto3, where the first number is 0; an enum of proto2 may lack it.
+        if (shape.isOpen()) {
+            constants.put(0, simple(type) + "_UNSPECIFIED_0");
+        }
+        constants.putAll(shape.names());
+        for (var each : constants.entrySet()) {
+            var name = names(outerOf(type)).constant(simple(type), each.getValue());
+            written.message(2, new ProtoFields().text(1, name).anyNumber(2, each.getKey()));
         }
         return written;
     }

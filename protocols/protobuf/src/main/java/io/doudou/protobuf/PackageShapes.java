@@ -94,7 +94,7 @@ final class PackageShapes {
     }
 
     private static boolean isEquivalent(EnumShape one, EnumShape other) {
-        return one.name().equals(other.name()) && one.constants().equals(other.constants());
+        return one.name().equals(other.name()) && one.names().equals(other.names());
     }
 
     /**

@@ -26,16 +26,15 @@ import javax.lang.model.SourceVersion;
  */
 final class Checks {
 
-    /** The most parameters of a constructor in Java. */
+    /** The most parameters of a constructor in Java, where a long or a double counts twice. */
     private static final int COMPONENTS_MAX = 254;
 
-    /** The highest enum number; constants are looked up in a list indexed by number. */
-    private static final int ENUM_NUMBER_MAX = 10_000;
-
     private final ProtoSourceInfo text;
+    private final Defaults defaults;
     private final List<Problem> problems = new ArrayList<>();
 
-    private Checks(FileDescriptor file) {
+    private Checks(FileDescriptor file, Defaults defaults) {
+        this.defaults = defaults;
         this.text = new ProtoSourceInfo(file);
     }
 
@@ -43,10 +42,9 @@ final class Checks {
      * Returns the error messages in source order, each with a prefix such as {@code
      * shop.proto:12:3}.
      */
-    static List<String> of(FileDescriptor file) {
-        var checks = new Checks(file);
+    static List<String> of(FileDescriptor file, Defaults defaults) {
+        var checks = new Checks(file, defaults);
         checks.checkPackage(file);
-        file.getExtensions().forEach(checks::reportExtension);
         file.getEnumTypes().forEach(checks::check);
         file.getMessageTypes().forEach(checks::check);
         file.getServices().forEach(checks::check);
@@ -74,10 +72,6 @@ final class Checks {
         }
     }
 
-    private void reportExtension(FieldDescriptor extension) {
-        report(extension, extension.getName() + " is an extension: write a field in the message");
-    }
-
     private void checkType(GenericDescriptor type, @Nullable Descriptor outer) {
         if (!Names.isType(type.getName())) {
             report(type, type.getName() + " cannot be the name of a type in Java");
@@ -93,21 +87,10 @@ final class Checks {
 
     private void check(EnumDescriptor type) {
         checkType(type, type.getContainingType());
-        var numbers = new HashSet<Integer>();
         for (var constant : type.getValues()) {
-            int number = constant.getNumber();
-            if (!numbers.add(number)) {
-                report(constant, "the number " + number + " has two names: keep one of them");
-            }
-            if (number < 0 || number > ENUM_NUMBER_MAX) {
-                report(constant, "an enum has numbers from 0 to " + ENUM_NUMBER_MAX + " here");
-            }
             if (!SourceVersion.isName(constant.getName())) {
                 report(constant, constant.getName() + " cannot be the name of a constant in Java");
             }
-        }
-        if (type.getValues().get(0).getNumber() != 0) {
-            report(type.getValues().get(0), "the first constant must have the number 0");
         }
     }
 
@@ -116,16 +99,7 @@ final class Checks {
             return;
         }
         checkType(message, message.getContainingType());
-        for (int i = 0; i < message.toProto().getExtensionRangeCount(); i++) {
-            problems.add(
-                    new Problem(
-                            text.position(message, 5, i),
-                            "extensions are not supported: write their fields"));
-        }
-        if (message.getOptions().getMessageSetWireFormat()) {
-            report(message, "message_set_wire_format is not supported: write a oneof");
-        }
-        message.getExtensions().forEach(this::reportExtension);
+        checkWidth(message);
         message.getFields().forEach(this::check);
         checkNames(message);
         message.getEnumTypes().forEach(this::check);
@@ -145,8 +119,25 @@ final class Checks {
             var cases = new HashMap<String, String>();
             oneof.getFields().forEach(each -> checkName(each, Names.caseOf(each), cases));
         }
-        if (taken.size() > COMPONENTS_MAX) {
-            report(message, "a record has no more than " + COMPONENTS_MAX + " components");
+    }
+
+    private void checkWidth(Descriptor message) {
+        int width = defaults.keepsUnknownFields(message) ? 1 : 0;
+        for (var part : Writer.parts(message)) {
+            boolean isTwice =
+                    part instanceof FieldDescriptor field
+                            && !field.isRepeated()
+                            && !Types.isOptional(field)
+                            && Set.of("long", "double").contains(Types.primitive(field));
+            width += isTwice ? 2 : 1;
+        }
+        if (width > COMPONENTS_MAX) {
+            report(
+                    message,
+                    ("%s is too wide for a Java record, which has %s components, where a long or a"
+                         + " double counts twice; it needs %s: delete unused fields from your copy"
+                         + " of the file, and they are carried as unknown fields")
+                            .formatted(message.getName(), COMPONENTS_MAX, width));
         }
     }
 
@@ -175,17 +166,8 @@ final class Checks {
     }
 
     private void check(FieldDescriptor field) {
-        if (field.isRequired()) {
-            report(field, "required is not supported: write optional");
-        }
-        if (field.hasDefaultValue()) {
-            report(field, "a default is not supported: an absent value is zero");
-        }
-        if (field.getType() == FieldDescriptor.Type.GROUP) {
-            report(field, "groups are not supported: write a message and a field of its type");
-        }
-        if (field.isPackable() && !field.isPacked()) {
-            report(field, "repeated numbers must be packed: write [packed = true]");
+        if (field.getJsonName().equals("$unknownFields")) {
+            report(field, "the JSON name $unknownFields is reserved: change json_name");
         }
 
         checkMessage(field);

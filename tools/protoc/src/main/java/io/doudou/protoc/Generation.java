@@ -27,15 +27,16 @@ final class Generation {
                         .setSupportedFeatures(FEATURES)
                         .setMinimumEdition(Edition.EDITION_PROTO2_VALUE)
                         .setMaximumEdition(Edition.EDITION_2024_VALUE);
+        var defaults = Defaults.of(request.getParameter());
         var known = link(request.getProtoFileList());
         var wanted = request.getFileToGenerateList().stream().map(known::get).toList();
         var problems = new ArrayList<String>();
-        wanted.forEach(file -> problems.addAll(Checks.of(file)));
+        wanted.forEach(file -> problems.addAll(Checks.of(file, defaults)));
         if (!problems.isEmpty()) {
             return response.setError(String.join("\n", problems)).build();
         }
         for (var file : wanted) {
-            response.addAllFile(JavaSourceFiles.of(file, known.values()));
+            response.addAllFile(JavaSourceFiles.of(file, known.values(), defaults));
         }
         return response.build();
     }

@@ -33,6 +33,7 @@ final class Imports {
             }
         }
         file.getMessageTypes().forEach(this::addNested);
+        nestedNames.add(RecordMembers.BUILDER);
     }
 
     private void addNested(Descriptor message) {

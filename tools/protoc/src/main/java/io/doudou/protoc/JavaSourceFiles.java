@@ -14,9 +14,12 @@ final class JavaSourceFiles {
     private final FileDescriptor file;
     private final Collection<FileDescriptor> all;
     private final ProtoSourceInfo comments;
+    private final Defaults defaults;
     private final List<CodeGeneratorResponse.File> files = new ArrayList<>();
 
-    private JavaSourceFiles(FileDescriptor file, Collection<FileDescriptor> all) {
+    private JavaSourceFiles(
+            FileDescriptor file, Collection<FileDescriptor> all, Defaults defaults) {
+        this.defaults = defaults;
         this.file = file;
         this.all = all;
         this.comments = new ProtoSourceInfo(file);
@@ -28,8 +31,8 @@ final class JavaSourceFiles {
      * @param all the known files
      */
     static List<CodeGeneratorResponse.File> of(
-            FileDescriptor file, Collection<FileDescriptor> all) {
-        var files = new JavaSourceFiles(file, all);
+            FileDescriptor file, Collection<FileDescriptor> all, Defaults defaults) {
+        var files = new JavaSourceFiles(file, all, defaults);
         for (var type : file.getEnumTypes()) {
             files.add(type.getName(), (text, writer) -> writer.write(type, text));
         }
@@ -45,7 +48,7 @@ final class JavaSourceFiles {
     private void add(String name, BiConsumer<JavaText, Writer> writing) {
         var imports = new Imports(file, all);
         var body = new JavaText();
-        writing.accept(body, new Writer(comments, imports));
+        writing.accept(body, new Writer(comments, imports, defaults));
         var packageName = Names.packageOf(file);
         var header = new JavaText();
         header.line("// Written by protoc-gen-doudou. Do not edit; see " + file.getName() + ".");

@@ -30,6 +30,20 @@ final class JavaText {
         depth++;
     }
 
+    /** Opens a member of a type, after an empty line and its comment, if any. */
+    void member(String comment, String declaration) {
+        blankLine();
+        doc(comment, List.of());
+        open(declaration);
+    }
+
+    /** Writes a method or constructor. */
+    void method(String comment, String declaration, String... statements) {
+        member(comment, declaration);
+        List.of(statements).forEach(this::line);
+        close();
+    }
+
     void close() {
         depth--;
         line("}");

@@ -1,6 +1,7 @@
 package io.doudou.protoc;
 
 import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
@@ -8,6 +9,8 @@ import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.OneofDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 
+import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -91,6 +94,24 @@ final class Names {
     /** The record that wraps one field of a oneof. */
     static String caseOf(FieldDescriptor field) {
         return capitalised(json(field.getName()));
+    }
+
+    static String constant(EnumValueDescriptor constant) {
+        return constant.getName();
+    }
+
+    /** The name of a generated member, with underscores after it until the file does not use it. */
+    static String unused(String wanted, Collection<String> taken) {
+        var name = new StringBuilder(wanted);
+        while (taken.contains(name.toString())) {
+            name.append('_');
+        }
+        return name.toString();
+    }
+
+    /** The simple names of a type and of those around it, which no type within it may have. */
+    static List<String> enclosing(GenericDescriptor type) {
+        return List.of(relativeName(type).split("\\."));
     }
 
     /** Whether a message is the entry type of a map. */

@@ -20,6 +20,7 @@ public final class ProtocPlugin {
      */
     public static void main(String[] arguments) throws IOException {
         var request = CodeGeneratorRequest.parseFrom(System.in);
+        Defaults.warning(request.getParameter()).ifPresent(System.err::println);
         Generation.respond(request).writeTo(System.out);
         System.out.flush();
     }

@@ -53,7 +53,20 @@ final class Types {
 
     /** Whether a singular field tracks presence, so that an absent value differs from zero. */
     static boolean isOptional(FieldDescriptor field) {
-        return !field.isRepeated() && field.hasPresence();
+        return !field.isRepeated() && field.hasPresence() && !field.isRequired();
+    }
+
+    /** A group has no component: it is carried among the unknown fields. */
+    static boolean isGroup(FieldDescriptor field) {
+        return field.getType() == FieldDescriptor.Type.GROUP;
+    }
+
+    /** The word before the protobuf type in {@code OnWire}; empty for most fields. */
+    static String label(FieldDescriptor field) {
+        if (field.isRequired()) {
+            return "required";
+        }
+        return field.isPackable() && !field.isPacked() ? "unpacked" : "";
     }
 
     /** The field itself, or for a map the value field of its entries. */

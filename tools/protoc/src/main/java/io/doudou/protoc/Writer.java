@@ -17,13 +17,19 @@ final class Writer {
 
     private final ProtoSourceInfo comments;
     private final Imports imports;
+    private final Defaults defaults;
 
-    Writer(ProtoSourceInfo comments, Imports imports) {
+    Writer(ProtoSourceInfo comments, Imports imports, Defaults defaults) {
+        this.defaults = defaults;
         this.comments = comments;
         this.imports = imports;
     }
 
     void write(EnumDescriptor type, JavaText text) {
+        if (defaults.isOpen(type)) {
+            new OpenEnumWriter(type, comments, imports, text).write();
+            return;
+        }
         text.doc(comments.comment(type), List.of());
         text.open("public enum " + type.getName());
         var constants = type.getValues();
@@ -39,14 +45,22 @@ final class Writer {
     void write(Descriptor message, JavaText text) {
         var docs = new ArrayList<String>();
         var components = new ArrayList<String>();
+        var described = new ArrayList<RecordMembers.Component>();
         for (var part : parts(message)) {
             if (part instanceof FieldDescriptor field) {
                 docs.add(Names.component(field) + " " + comments.comment(field));
                 components.add(component(field));
+                described.add(describe(field));
             } else if (part instanceof OneofDescriptor oneof) {
                 docs.add(Names.component(oneof) + " " + comments.comment(oneof));
                 components.add(component(oneof));
+                described.add(describe(oneof));
             }
+        }
+        var members = new RecordMembers(message, described, imports);
+        boolean keepsUnknown = defaults.keepsUnknownFields(message);
+        if (keepsUnknown) {
+            components.add(members.unknownFields());
         }
         docs.removeIf(doc -> doc.endsWith(" "));
         text.doc(comments.comment(message), docs);
@@ -54,6 +68,8 @@ final class Writer {
                 message.getNestedTypes().stream().filter(each -> !Names.isEntry(each)).toList();
         boolean isBare =
                 nested.isEmpty()
+                        && !keepsUnknown
+                        && message.getFields().stream().noneMatch(FieldDescriptor::hasDefaultValue)
                         && message.getEnumTypes().isEmpty()
                         && message.getRealOneofs().isEmpty();
         text.list("public record " + message.getName(), components, isBare ? " {}" : " {");
@@ -61,7 +77,13 @@ final class Writer {
             return;
         }
         text.indent();
-        message.getRealOneofs().forEach(oneof -> write(oneof, text));
+        members.writeDefaults(text);
+        if (keepsUnknown) {
+            members.writeCreators(text);
+        }
+        message.getRealOneofs().stream()
+                .filter(parts(message)::contains)
+                .forEach(oneof -> write(oneof, text));
         for (var type : message.getEnumTypes()) {
             text.blankLine();
             write(type, text);
@@ -73,10 +95,28 @@ final class Writer {
         text.close();
     }
 
+    private RecordMembers.Component describe(FieldDescriptor field) {
+        var type = type(field);
+        return field.isRepeated()
+                ? new RecordMembers.Component(Names.component(field), type, type, type, field)
+                : new RecordMembers.Component(
+                        Names.component(field), type, value(field), boxed(field), field);
+    }
+
+    private RecordMembers.Component describe(OneofDescriptor oneof) {
+        var type = Names.oneofType(oneof);
+        return new RecordMembers.Component(
+                Names.component(oneof), generic("java.util.Optional", type), type, type, null);
+    }
+
+    private static List<FieldDescriptor> withoutGroups(List<FieldDescriptor> fields) {
+        return fields.stream().filter(each -> !Types.isGroup(each)).toList();
+    }
+
     /** Fields in their order, with each oneof at the position of its first field. */
-    private static List<Object> parts(Descriptor message) {
+    static List<Object> parts(Descriptor message) {
         var parts = new ArrayList<Object>();
-        for (var field : message.getFields()) {
+        for (var field : withoutGroups(message.getFields())) {
             var oneof = field.getRealContainingOneof();
             if (oneof == null) {
                 parts.add(field);
@@ -92,7 +132,7 @@ final class Writer {
         text.blankLine();
         text.doc(comments.comment(oneof), List.of());
         text.open("public sealed interface " + name);
-        for (var field : oneof.getFields()) {
+        for (var field : withoutGroups(oneof.getFields())) {
             text.blankLine();
             text.doc(comments.comment(field), List.of());
             text.line(jsonName(field.getJsonName()));
@@ -126,7 +166,7 @@ final class Writer {
     }
 
     private String onWire(FieldDescriptor field) {
-        return onWire(field.getNumber(), Types.onWire(field));
+        return onWire(field.getNumber(), (Types.label(field) + " " + Types.onWire(field)).strip());
     }
 
     private String onWire(int number, String type) {

@@ -24,7 +24,13 @@ final class Compiled {
 
     /** Compiles the plugin's output for {@code .proto} files, in a class loader of its own. */
     static ClassLoader of(Path protos, Path output, List<String> files) throws Exception {
-        var response = Protoc.respond(protos, output, files);
+        return of(protos, output, files, "");
+    }
+
+    /** As above, with options of the plugin. */
+    static ClassLoader of(Path protos, Path output, List<String> files, String options)
+            throws Exception {
+        var response = Protoc.respond(protos, output, files, options);
         assertThat(response.getError()).isEmpty();
         var sources = output.resolve("sources");
         for (var file : response.getFileList()) {

@@ -72,22 +72,21 @@ class EditionTest {
     }
 
     @Test
-    void unsupportedFeaturesAreRejectedWithTheirLine() throws Exception {
+    void theFeaturesOfProto2AreSupported() throws Exception {
         var required =
                 FeatureSet.newBuilder().setFieldPresence(FieldPresence.LEGACY_REQUIRED).build();
-        assertThat(respond(Edition.EDITION_2023, 0, required).getError())
-                .isEqualTo("edition.proto:4:3: required is not supported: write optional");
+        assertThat(respond(Edition.EDITION_2023, 0, required).getFile(0).getContent())
+                .contains("type = \"required\") int first");
         var expanded =
                 FeatureSet.newBuilder()
                         .setRepeatedFieldEncoding(RepeatedFieldEncoding.EXPANDED)
                         .build();
-        assertThat(respond(Edition.EDITION_2023, 1, expanded).getError())
-                .isEqualTo(
-                        "edition.proto:5:3: repeated numbers must be packed: write [packed ="
-                                + " true]");
+        assertThat(respond(Edition.EDITION_2023, 1, expanded).getFile(0).getContent())
+                .contains("type = \"unpacked\") List<Integer> second");
         var delimited =
                 FeatureSet.newBuilder().setMessageEncoding(MessageEncoding.DELIMITED).build();
-        assertThat(respond(Edition.EDITION_2023, 2, delimited).getError())
-                .startsWith("edition.proto:6:3: groups are not supported");
+        assertThat(respond(Edition.EDITION_2023, 2, delimited).getFile(0).getContent())
+                .contains("UnknownFields unknownFields")
+                .doesNotContain("third");
     }
 }

@@ -54,8 +54,15 @@ final class Protoc {
     /** The plugin's response for these files. */
     static CodeGeneratorResponse respond(Path folder, Path output, List<String> files)
             throws Exception {
+        return respond(folder, output, files, "");
+    }
+
+    /** As above, with options of the plugin. */
+    static CodeGeneratorResponse respond(
+            Path folder, Path output, List<String> files, String options) throws Exception {
         return Generation.respond(
                 CodeGeneratorRequest.newBuilder()
+                        .setParameter(options)
                         .addAllFileToGenerate(files)
                         .addAllProtoFile(descriptors(folder, output, files).getFileList())
                         .build());

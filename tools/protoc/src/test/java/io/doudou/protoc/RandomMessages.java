@@ -35,7 +35,7 @@ final class RandomMessages {
         for (var field : descriptor.getFields()) {
             boolean isTooDeep =
                     depth > DEPTH_MAX && field.getJavaType() == FieldDescriptor.JavaType.MESSAGE;
-            if (random.nextInt(4) > 0 && !isTooDeep) {
+            if (field.isRequired() || (random.nextInt(4) > 0 && !isTooDeep)) {
                 add(message, field, depth);
             }
         }
@@ -85,7 +85,9 @@ final class RandomMessages {
             case BYTE_STRING -> bytes();
             case ENUM -> {
                 var all = field.getEnumType().getValues();
-                yield all.get(random.nextInt(all.size()));
+                int number = all.get(random.nextInt(all.size())).getNumber();
+                // Unlike a generated class, a dynamic message would write an alias of zero.
+                yield field.getEnumType().findValueByNumber(number);
             }
             case MESSAGE -> message(field.getMessageType(), depth + 1);
         };

@@ -49,10 +49,10 @@ class RefusalTest {
                 List.of(
                         "--plugin=protoc-gen-doudou=" + plugin.toAbsolutePath(),
                         "--doudou_out=" + output.toAbsolutePath(),
-                        "proto2.proto");
+                        "reserved.proto");
         var result = Protoc.run(BAD, arguments);
         assertThat(result.status()).isEqualTo(1);
-        assertThat(result.text()).contains(Files.readString(BAD.resolve("proto2.txt")).strip());
+        assertThat(result.text()).contains(Files.readString(BAD.resolve("reserved.txt")).strip());
         try (var files = Files.list(output)) {
             assertThat(files).containsExactly(plugin);
         }

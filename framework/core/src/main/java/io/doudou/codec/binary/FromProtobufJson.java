@@ -249,7 +249,13 @@ final class FromProtobufJson {
     private void number(FieldShape field, String number) {
         switch (field.kind()) {
             case UINT64, FIXED64 -> unsigned(number);
-            case ENUM -> numbered(field, number);
+            case ENUM -> {
+                if (field.enumeration().isOpen()) {
+                    out.value(number);
+                } else {
+                    numbered(field, number);
+                }
+            }
             default -> raw(number);
         }
     }
@@ -288,7 +294,7 @@ final class FromProtobufJson {
     /** Strips the enum-name prefix that a constant may have in protobuf. */
     private static String constant(FieldShape field, String text) {
         var known = field.enumeration();
-        if (known.number(text) >= 0) {
+        if (known.isOpen() || known.number(text) >= 0) {
             return text;
         }
         var name = known.name().substring(known.name().lastIndexOf('.') + 1);

@@ -151,13 +151,7 @@ final class JsonInput {
 
     /** The number of the constant that is named next. */
     static int constant(FieldShape field, JsonParser in) throws IOException {
-        var name = text(in);
-        int number = field.enumeration().number(name);
-        if (number < 0) {
-            throw new IllegalArgumentException(
-                    name + " is none of " + field.enumeration().constants());
-        }
-        return number;
+        return field.enumeration().parse(text(in));
     }
 
     /** Reads a document from its first token. */

@@ -119,6 +119,9 @@ final class MessagePackReader {
             anyValue();
         } else {
             skip();
+            if (shape != null) {
+                LostFields.unknownMember(shape);
+            }
         }
     }
 

@@ -66,6 +66,7 @@ final class MessagePackWriter {
             var field = shape.field(name);
             if (field == null) {
                 in.skipChildren();
+                LostFields.notWritten(shape, name, "MessagePack");
             } else {
                 text(name);
                 field(field, in);

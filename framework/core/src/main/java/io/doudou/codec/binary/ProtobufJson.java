@@ -39,7 +39,9 @@ record ProtobufJson(boolean isExact, OmittedValue omitted) implements Codec {
 
     @Override
     public byte[] fromJson(MessageShape shape, byte[] json) {
-        return isExact || ToProtobufJson.isNeeded(shape)
+        return isExact
+                        || ToProtobufJson.isNeeded(shape)
+                        || ToProtobufJson.hasUnknownFields(shape, json)
                 ? ToProtobufJson.message(shape, json, isExact)
                 : json;
     }

@@ -7,6 +7,7 @@ import io.doudou.codec.FieldShape;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.UnknownFields;
 import io.doudou.fault.Malformed;
 
 import java.time.DateTimeException;
@@ -76,6 +77,11 @@ final class ProtobufReader {
                 out.name(fields.get(i).name());
                 field(fields.get(i), found.first(i), found.last(i));
             }
+        }
+        var unknown = found.unknown();
+        if (unknown != null) {
+            out.name(UnknownFields.MEMBER);
+            out.value(Base64.getEncoder().encodeToString(unknown));
         }
     }
 
@@ -365,7 +371,9 @@ final class ProtobufReader {
     /** An unknown number becomes an unknown name: the {@code @IfUnknown} constant, or a problem. */
     private void constant(FieldShape field, int number) {
         var constants = field.enumeration().constants();
-        if (number >= 0 && number < constants.size() && !constants.get(number).isEmpty()) {
+        if (field.enumeration().isOpen()) {
+            out.value(field.enumeration().text(number));
+        } else if (number >= 0 && number < constants.size() && !constants.get(number).isEmpty()) {
             out.value(constants.get(number));
         } else if (field.enumeration().number(Integer.toString(number)) < 0) {
             out.value(Integer.toString(number));

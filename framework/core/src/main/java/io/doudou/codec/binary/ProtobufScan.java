@@ -6,6 +6,7 @@ import io.doudou.fault.Malformed;
 
 import org.jspecify.annotations.Nullable;
 
+import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 import java.util.BitSet;
 
@@ -14,7 +15,7 @@ import java.util.BitSet;
  * bytes of memory for each value while its message is read. Not thread-safe.
  *
  * <p>Each value is an entry, and the entries of one field form a linked list. Values with an
- * unknown field number or another wire type than that of their field are skipped (protobuf
+ * unknown field number or another wire type than that of their field are set aside (protobuf
  * encoding, "unknown fields").
  */
 final class ProtobufScan {
@@ -97,13 +98,16 @@ final class ProtobufScan {
             int wire = (int) tag & 7;
             int number = number(tag);
             int index = shape.index(number);
-            if (index >= 0 && shape.fields().get(index).isOneof()) {
+            if (index < 0 || !fits(shape.fields().get(index), number, wire)) {
+                skip(wire, number, to);
+                noteEmptyMark(shape, number, found);
+                if (shape.keepsUnknownFields()) {
+                    found.addUnknown(begin, at);
+                }
+            } else if (shape.fields().get(index).isOneof()) {
                 // With its tag, this is a complete message that has only the chosen field.
                 skip(wire, number, to);
                 found.add(index, add(begin, at, ProtobufWire.LENGTH));
-            } else if (index < 0 || !fits(shape.fields().get(index), wire)) {
-                skip(wire, number, to);
-                noteEmptyMark(shape, number, found);
             } else {
                 if (isChoice && found.latest != index) {
                     found.clear();
@@ -123,7 +127,11 @@ final class ProtobufScan {
         }
     }
 
-    private static boolean fits(FieldShape field, int wire) {
+    private static boolean fits(FieldShape field, int number, int wire) {
+        if (field.isOneof()) {
+            var cases = field.message();
+            return fits(cases.fields().get(cases.index(number)), number, wire);
+        }
         return wire == ProtobufWire.type(field)
                 || (wire == ProtobufWire.LENGTH && ProtobufWire.isPackable(field));
     }
@@ -268,6 +276,7 @@ final class ProtobufScan {
         private final int[] ends;
         private int latest = NONE;
         private @Nullable BitSet markedEmpty;
+        private @Nullable ByteArrayOutputStream unknown;
 
         private Fields(int count) {
             starts = new int[count];
@@ -287,6 +296,18 @@ final class ProtobufScan {
             }
             ends[index] = entry;
             latest = index;
+        }
+
+        private void addUnknown(int begin, int end) {
+            if (unknown == null) {
+                unknown = new ByteArrayOutputStream();
+            }
+            unknown.write(in, begin, end - begin);
+        }
+
+        /** The unknown fields of a message that keeps them; null if there are none. */
+        byte @Nullable [] unknown() {
+            return unknown == null ? null : unknown.toByteArray();
         }
 
         private void markEmpty(int index) {

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 
 import io.doudou.codec.FieldShape;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.UnknownFields;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -49,10 +50,13 @@ final class ProtobufWriter {
 
     private void members(MessageShape shape, JsonParser in) throws IOException {
         var parts = new ProtobufParts(out, shape.fields().size());
+        byte[] unknown = null;
         for (var name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
             in.nextToken();
             var field = shape.field(name);
-            if (field == null) {
+            if (shape.keepsUnknownFields() && name.equals(UnknownFields.MEMBER)) {
+                unknown = JsonInput.bytes(in);
+            } else if (field == null) {
                 in.skipChildren();
             } else {
                 field(field, in);
@@ -60,6 +64,9 @@ final class ProtobufWriter {
             }
         }
         parts.sort();
+        if (unknown != null) {
+            out.put(unknown);
+        }
     }
 
     /** Relies on the discriminator being first, as this framework writes it. */
@@ -94,7 +101,7 @@ final class ProtobufWriter {
 
     private void many(FieldShape field, JsonParser in) throws IOException {
         JsonInput.expect(in, JsonToken.START_ARRAY);
-        if (!ProtobufWire.isPackable(field)) {
+        if (!ProtobufWire.isPackable(field) || field.isUnpacked()) {
             while (in.nextToken() != JsonToken.END_ARRAY) {
                 one(field, field.number(), in);
             }

@@ -1,10 +1,12 @@
 package io.doudou.codec.binary;
 
+import io.doudou.codec.EnumShape;
 import io.doudou.codec.FieldKind;
 import io.doudou.codec.FieldShape;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.UnknownFields;
 import io.doudou.codec.tree.Json;
 import io.doudou.codec.tree.MalformedJsonException;
 import io.doudou.codec.tree.TreeParser;
@@ -44,6 +46,12 @@ final class ToProtobufJson {
                 .isNeeded();
     }
 
+    /** Whether the JSON may have unknown fields, a member that protobuf's libraries reject. */
+    static boolean hasUnknownFields(MessageShape shape, byte[] json) {
+        return (shape.keepsUnknownFields() || !shape.isFromJava())
+                && new String(json, StandardCharsets.ISO_8859_1).contains(UnknownFields.MEMBER);
+    }
+
     private record Need(boolean isNeeded) {}
 
     private static boolean differs(MessageShape shape, Set<MessageShape> seen) {
@@ -64,6 +72,7 @@ final class ToProtobufJson {
         }
         return switch (field.kind()) {
             case UINT64, FIXED64 -> true;
+            case ENUM -> field.enumeration().isOpen();
             case MESSAGE -> differs(field.message(), seen);
             default -> false;
         };
@@ -112,7 +121,9 @@ final class ToProtobufJson {
 
     private void member(MessageShape shape, String name, Json value) {
         var field = shape.field(name);
-        if (field == null) {
+        if (shape.keepsUnknownFields() && name.equals(UnknownFields.MEMBER)) {
+            LostFields.notWritten(shape, name, "protobuf's JSON");
+        } else if (field == null) {
             unknown(name, value);
         } else if (field.isOneof()) {
             oneof(field.message(), value);
@@ -207,15 +218,23 @@ final class ToProtobufJson {
         } else if (isUnsigned && node.isNumber()) {
             var unsigned = Long.toUnsignedString(Long.parseLong(node.text()));
             unchanged(new Json.Literal(unsigned));
-        } else if (isExact
-                && field.kind() == FieldKind.ENUM
-                && node instanceof Json.Text(var constant)) {
-            // The name of a constant in a .proto file depends on the other types there.
-            out.value((long) field.enumeration().number(constant));
+        } else if (field.kind() == FieldKind.ENUM && node instanceof Json.Text(var text)) {
+            constant(field.enumeration(), text);
         } else if (isExact && field.kind() == FieldKind.DECIMAL && node.isNumber()) {
             out.value(node.text());
         } else {
             unchanged(node);
+        }
+    }
+
+    /** Exact JSON has numbers, because a name in a .proto file depends on the other types there. */
+    private void constant(EnumShape type, String text) {
+        if (type.isOpen() && (isExact || !type.names().containsKey(type.parse(text)))) {
+            out.value((long) type.parse(text));
+        } else if (isExact) {
+            out.value((long) type.number(text));
+        } else {
+            out.value(text);
         }
     }
 

@@ -137,7 +137,9 @@ final class WireField {
         if (shape.isMap()) {
             return MAP_VALUE << 3 | ProtobufWire.type(shape.kind());
         }
-        return ProtobufWire.isPackable(shape) ? 0 : shape.number() << 3 | ProtobufWire.LENGTH;
+        return ProtobufWire.isPackable(shape) && !shape.isUnpacked()
+                ? 0
+                : shape.number() << 3 | ProtobufWire.type(shape.kind());
     }
 
     private static int jsonChars(
@@ -146,7 +148,8 @@ final class WireField {
             @Nullable FieldShape shape,
             @Nullable MessageShape message) {
         if (kind == FieldKind.ENUM) {
-            return longest(requireNonNull(shape).enumeration().constants()) + PUNCTUATION_CHARS;
+            return longest(List.copyOf(requireNonNull(shape).enumeration().names().values()))
+                    + PUNCTUATION_CHARS;
         } else if (form == Form.TIMESTAMP || form == Form.DURATION) {
             return TIME_CHARS;
         } else if (form == Form.CHOICE || form == Form.ONEOF) {

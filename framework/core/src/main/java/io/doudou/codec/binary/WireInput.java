@@ -2,6 +2,7 @@ package io.doudou.codec.binary;
 
 import io.doudou.codec.FieldKind;
 
+import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
@@ -79,6 +80,11 @@ final class WireInput {
             case ProtobufWire.FIXED32 -> advance(Integer.BYTES);
             default -> throw new FallbackToJson();
         }
+    }
+
+    /** Copies the bytes that were read since that position. */
+    void copy(int from, ByteArrayOutputStream to) {
+        to.write(bytes, from, at - from);
     }
 
     private int advance(int count) {

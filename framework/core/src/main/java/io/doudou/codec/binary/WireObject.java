@@ -2,8 +2,11 @@ package io.doudou.codec.binary;
 
 import io.doudou.codec.JsonObject;
 import io.doudou.codec.MessageShape.Form;
+import io.doudou.codec.UnknownFields;
 
 import org.jspecify.annotations.Nullable;
+
+import java.io.ByteArrayOutputStream;
 
 /**
  * Reads the fields of one message in the order in which they arrived, and then those that were left
@@ -31,6 +34,11 @@ final class WireObject extends JsonObject {
 
     /** Whether the last value is still within messages that only wrap it. */
     private boolean isOpen;
+
+    private boolean keepsUnknown;
+
+    /** Null until the first unknown field is kept. */
+    private @Nullable ByteArrayOutputStream unknown;
 
     WireObject(WireReader reader, WireInput in, WireRecord record, int outer) {
         this.reader = reader;
@@ -61,6 +69,7 @@ final class WireObject extends JsonObject {
 
     private int search() {
         while (in.at < end) {
+            int begin = in.at;
             int tag = in.tag();
             int index = record.indexOf(tag >>> 3);
             if (index >= 0) {
@@ -74,8 +83,18 @@ final class WireObject extends JsonObject {
             if (marked >= 0 && ProtobufWire.needsEmptyMark(fields[marked].shape())) {
                 return absent(marked);
             }
+            if (keepsUnknown) {
+                keep(begin);
+            }
         }
         return absent();
+    }
+
+    private void keep(int begin) {
+        if (unknown == null) {
+            unknown = new ByteArrayOutputStream();
+        }
+        in.copy(begin, unknown);
     }
 
     private void close() {
@@ -147,6 +166,16 @@ final class WireObject extends JsonObject {
         }
         reader.endObject(outer);
         return END;
+    }
+
+    @Override
+    public void keepUnknownFields() {
+        keepsUnknown = true;
+    }
+
+    @Override
+    public UnknownFields unknownFields() {
+        return unknown == null ? UnknownFields.NONE : unknownFieldsOf(unknown.toByteArray());
     }
 
     @Override

@@ -253,7 +253,11 @@ final class WireReader extends JsonReader {
 
     private String constant() {
         long number = isAbsent ? 0 : in.varint();
-        var constants = current.shape().enumeration().constants();
+        var type = current.shape().enumeration();
+        if (type.isOpen() && number == (int) number) {
+            return type.text((int) number);
+        }
+        var constants = type.constants();
         if (number < 0 || number >= constants.size() || constants.get((int) number).isEmpty()) {
             throw new FallbackToJson();
         }

@@ -11,6 +11,7 @@ import io.doudou.codec.JsonWriter;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.MessageShape.Form;
 import io.doudou.codec.Scalar;
+import io.doudou.codec.UnknownFields;
 
 import org.jspecify.annotations.Nullable;
 
@@ -137,6 +138,14 @@ final class WireWriter extends JsonWriter {
             frame = WireFrame.ofMessage(frame, beginWrapper(field));
             depth--;
             beginObject();
+        }
+    }
+
+    @Override
+    public void unknownFields(UnknownFields fields) {
+        if (!fields.isEmpty()) {
+            requireNonNull(frame).sort();
+            out.put(fields.toByteArray());
         }
     }
 
@@ -344,11 +353,11 @@ final class WireWriter extends JsonWriter {
     }
 
     private void constant(WireField field, String name) {
-        int number = field.shape().enumeration().number(name);
-        if (number < 0) {
+        try {
+            varint(field, field.shape().enumeration().parse(name));
+        } catch (IllegalArgumentException unknown) {
             throw new FallbackToJson();
         }
-        varint(field, number);
     }
 
     private void varint(WireField field, long value) {
@@ -408,7 +417,7 @@ final class WireWriter extends JsonWriter {
         }
         int before = out.length();
         nest();
-        if (many.packedTag != 0) {
+        if (many.packedTag != 0 && !many.shape().isUnpacked()) {
             packed(many, values, element);
         } else {
             for (var value : values) {

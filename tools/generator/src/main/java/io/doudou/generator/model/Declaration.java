@@ -79,6 +79,7 @@ public sealed interface Declaration {
      *
      * @param unknown the fallback constant for unknown names; empty if they are rejected
      * @param isOpen whether that constant has {@code @NotSent}
+     * @param isNumbered whether it is an {@code OpenEnum}, which holds every number
      */
     record EnumType(
             String name,
@@ -86,7 +87,8 @@ public sealed interface Declaration {
             String doc,
             List<Constant> constants,
             String unknown,
-            boolean isOpen)
+            boolean isOpen,
+            boolean isNumbered)
             implements Declaration {
 
         /** An enum whose constants may all be sent. */
@@ -96,7 +98,7 @@ public sealed interface Declaration {
                 String doc,
                 List<Constant> constants,
                 String unknown) {
-            this(name, javaName, doc, constants, unknown, false);
+            this(name, javaName, doc, constants, unknown, false, false);
         }
 
         public EnumType {

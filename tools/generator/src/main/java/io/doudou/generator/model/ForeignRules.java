@@ -9,6 +9,7 @@ import java.util.Set;
  *
  * @param remainder the name of its last component if that is a {@code Remainder}, which is no
  *     member in JSON and so not among the record's components
+ * @param unknownFields likewise, for {@code UnknownFields}
  * @param notSent the names of the components with {@code @NotSent}
  * @param nullIfSet the names of the components with {@code @NullIfSet}
  * @param readOnly the names of the components with {@code @ReadOnly}
@@ -16,6 +17,7 @@ import java.util.Set;
  */
 public record ForeignRules(
         Optional<String> remainder,
+        Optional<String> unknownFields,
         List<Discriminator> discriminators,
         Set<String> notSent,
         Set<String> nullIfSet,
@@ -24,7 +26,14 @@ public record ForeignRules(
 
     /** The rules of an ordinary record. */
     public static final ForeignRules NONE =
-            new ForeignRules(Optional.empty(), List.of(), Set.of(), Set.of(), Set.of(), Set.of());
+            new ForeignRules(
+                    Optional.empty(),
+                    Optional.empty(),
+                    List.of(),
+                    Set.of(),
+                    Set.of(),
+                    Set.of(),
+                    Set.of());
 
     public ForeignRules {
         discriminators = List.copyOf(discriminators);

@@ -60,7 +60,7 @@ final class Annotations {
 
     Wire wire(Element element) {
         return find(element, ON_WIRE)
-                .map(each -> new Wire((int) value(each, "value"), (String) value(each, "type")))
+                .map(each -> Wire.of((int) value(each, "value"), (String) value(each, "type")))
                 .orElse(Wire.NONE);
     }
 

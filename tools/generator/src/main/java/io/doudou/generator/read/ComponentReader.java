@@ -51,6 +51,7 @@ final class ComponentReader {
         var members =
                 record.getRecordComponents().stream()
                         .filter(each -> !ForeignReader.isRemainder(each))
+                        .filter(each -> !ForeignReader.isUnknownFields(each))
                         .toList();
         var taken = members.stream().map(this::wireName).collect(Collectors.toSet());
         var components = new ArrayList<Component>();
@@ -240,6 +241,7 @@ final class ComponentReader {
     private boolean isRequired(TypeUse use, Wire wire) {
         boolean mayBeOmitted =
                 (context.options().omitEmpty() || wire.isFromProto())
+                        && !wire.isRequired()
                         && use.constraints().isEmpty()
                         && (hasEmptyValue(use.type())
                                 || (wire.isFromProto() && hasZero(use.type())));

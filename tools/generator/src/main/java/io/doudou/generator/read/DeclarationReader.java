@@ -127,10 +127,18 @@ final class DeclarationReader {
         return name;
     }
 
+    /** Whether it is the sealed interface that stands for an enum of a {@code .proto} file. */
+    static boolean isOpenEnum(TypeElement element) {
+        return element.getKind() == ElementKind.INTERFACE
+                && element.getInterfaces().stream()
+                        .anyMatch(each -> each.toString().equals("io.doudou.codec.OpenEnum"));
+    }
+
     private Declaration readEnum(String name, TypeElement element, Site site) {
+        var kind = isOpenEnum(element) ? ElementKind.FIELD : ElementKind.ENUM_CONSTANT;
         var constants =
                 element.getEnclosedElements().stream()
-                        .filter(each -> each.getKind() == ElementKind.ENUM_CONSTANT)
+                        .filter(each -> each.getKind() == kind)
                         .map(this::constant)
                         .toList();
         return new Declaration.EnumType(
@@ -139,7 +147,8 @@ final class DeclarationReader {
                 doc(element),
                 constants,
                 unknown(element, site),
-                isOpen(element, site));
+                isOpen(element, site),
+                isOpenEnum(element));
     }
 
     private boolean isOpen(TypeElement element, Site site) {

@@ -47,9 +47,21 @@ final class ForeignReader {
         if (remainder.filter(each -> !each.equals(all.getLast())).isPresent()) {
             context.reportError(site, "a Remainder must be the last component of " + name(record));
         }
+        var unknown = all.stream().filter(ForeignReader::isUnknownFields).findFirst();
+        if (unknown.isPresent()
+                && !(unknown.get().equals(all.getLast())
+                        && record.getTypeParameters().isEmpty()
+                        && components.stream().allMatch(each -> each.wire().isFromProto()))) {
+            context.reportError(
+                    site,
+                    "UnknownFields is only for the last component of a record from a .proto file:"
+                            + " remove it from "
+                            + name(record));
+        }
         var rules =
                 new ForeignRules(
                         remainder.map(ForeignReader::name),
+                        unknown.map(ForeignReader::name),
                         annotations(record).stream()
                                 .flatMap(each -> discriminator(each, components, site).stream())
                                 .toList(),
@@ -67,8 +79,16 @@ final class ForeignReader {
     }
 
     static boolean isRemainder(RecordComponentElement component) {
+        return hasType(component, REMAINDER);
+    }
+
+    static boolean isUnknownFields(RecordComponentElement component) {
+        return hasType(component, "io.doudou.codec.UnknownFields");
+    }
+
+    private static boolean hasType(RecordComponentElement component, String name) {
         return component.asType() instanceof DeclaredType type
-                && ((TypeElement) type.asElement()).getQualifiedName().contentEquals(REMAINDER);
+                && ((TypeElement) type.asElement()).getQualifiedName().contentEquals(name);
     }
 
     static boolean isNullIfSet(Annotations annotations, RecordComponentElement component) {

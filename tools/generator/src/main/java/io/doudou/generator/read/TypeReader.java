@@ -292,7 +292,7 @@ final class TypeReader {
     }
 
     private Type reference(DeclaredType type, TypeElement element, Site site) {
-        if (element.getKind() == ElementKind.ENUM) {
+        if (element.getKind() == ElementKind.ENUM || DeclarationReader.isOpenEnum(element)) {
             return declarations.enumType(element, site);
         }
         boolean isSealed = element.getModifiers().contains(Modifier.SEALED);

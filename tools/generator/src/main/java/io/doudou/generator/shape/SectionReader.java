@@ -31,6 +31,9 @@ import java.util.regex.Pattern;
  */
 public final class SectionReader {
 
+    /** The contract file has larger and negative numbers of constants as an attribute. */
+    private static final int CONSTANT_MAX = 10_000;
+
     private static final int OK = 200;
     private static final int CREATED = 201;
     private static final Pattern SQL_DEFAULT = Pattern.compile("(?i)\\bdefault\\b");
@@ -274,12 +277,12 @@ public final class SectionReader {
 
     private static Member constant(Declaration.Constant constant) {
         var attributes = new Attributes().flag(Attribute.FIXED, constant.wire().isFromProto());
-        return new Member(
-                Member.Kind.CONSTANT,
-                constant.wireName(),
-                "",
-                number(constant.wire()),
-                attributes.map());
+        int number = number(constant.wire());
+        if (constant.wire().isFromProto() && (number < 0 || number > CONSTANT_MAX)) {
+            number = Member.NO_NUMBER;
+            attributes.add(Attribute.ENCODING, Integer.toString(constant.wire().number()));
+        }
+        return new Member(Member.Kind.CONSTANT, constant.wireName(), "", number, attributes.map());
     }
 
     private static Member subtype(Declaration.Variant variant) {
@@ -296,7 +299,7 @@ public final class SectionReader {
     }
 
     private static int number(Wire wire) {
-        return wire.isFromProto() && !wire.isOneof() ? wire.number() : Member.NO_NUMBER;
+        return wire.number() >= 0 && !wire.isOneof() ? wire.number() : Member.NO_NUMBER;
     }
 
     private void locate(String block, String member, Origin origin) {

@@ -314,8 +314,10 @@ public final class ShapesReader {
         }
         var kind = valueType.kind();
         boolean isFixed = wire.isFromProto();
+        // A required zero is written, and an absent value is no zero.
+        var presence = wire.isRequired() ? Cardinality.OPTIONAL : cardinality;
         fields.add(
-                new Field(number, name, cardinality, kind, valueType.type(), isFixed, doc, origin)
+                new Field(number, name, presence, kind, valueType.type(), isFixed, doc, origin)
                         .keyedBy(wire.keyType()));
     }
 

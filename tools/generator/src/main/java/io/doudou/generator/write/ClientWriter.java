@@ -158,6 +158,8 @@ final class ClientWriter {
                             call::add,
                             () -> addBuilderCalls(parameter, value, CodeBlock.of(""), call));
         }
+        UnknownFieldsInQuery.request(service, method)
+                .ifPresent(each -> call.add(UnknownFieldsInQuery.sent(each, method)));
         return call.build();
     }
 

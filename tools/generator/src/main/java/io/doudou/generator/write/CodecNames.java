@@ -10,12 +10,14 @@ import io.doudou.generator.model.Place;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
+import io.doudou.generator.shape.Shapes;
 
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -43,6 +45,19 @@ final class CodecNames {
     private final Map<String, String> fieldsMethods = new HashMap<>();
 
     private final Set<String> writers = new HashSet<>();
+
+    /** The expression for the descriptor of each record, by its qualified name. */
+    private final Map<String, CodeBlock> descriptors = new HashMap<>();
+
+    /** The names for a service that also gets message descriptors. */
+    CodecNames(Service service, List<Shapes.Message> messages) {
+        this(service);
+        var shapes = new JavaTypes(service).generated("Shapes");
+        for (var each : messages) {
+            descriptors.put(
+                    each.owner(), CodeBlock.of("$T.shapes().message($S)", shapes, each.name()));
+        }
+    }
 
     CodecNames(Service service) {
         this.pieces = CodecPieces.of(service);
@@ -97,6 +112,11 @@ final class CodecNames {
         }
     }
 
+    /** The message descriptor of a record; empty if the service has none. */
+    Optional<CodeBlock> descriptor(Declaration.RecordType record) {
+        return Optional.ofNullable(descriptors.get(record.javaName().canonicalName()));
+    }
+
     /** A reference to the codec of a body or result, for use in another class. */
     CodeBlock codec(TypeUse use) {
         return CodeBlock.of("$T.$L", pieces.owner(of(use)), constant(use));
@@ -147,9 +167,11 @@ final class CodecNames {
                 : CodeBlock.of("$T.$L", pieces.owner(owner), name);
     }
 
-    /** A local variable name that does not shadow an upper-case constant. */
+    /** A local variable name that does not shadow a constant or a type. */
     static String local(String name) {
-        return name.equals(name.toUpperCase(Locale.ROOT)) ? name + "_" : name;
+        return name.equals(name.toUpperCase(Locale.ROOT)) || Character.isUpperCase(name.charAt(0))
+                ? name + "_"
+                : name;
     }
 
     /**

@@ -39,8 +39,8 @@ final class CodecsWriter {
         this.types = new JavaTypes(service);
         this.names = names;
         this.constants = new Constants(names.constants());
-        this.readCode = new ReadCode(service, names, new LimitCode(constants));
         this.writeCode = new WriteCode(service, names);
+        this.readCode = new ReadCode(service, names, new LimitCode(constants), writeCode);
     }
 
     TypeSpec write() {
@@ -108,6 +108,10 @@ final class CodecsWriter {
         var errors = service.settings().errors().map(each -> TypeUse.of(each.type()));
         errors.ifPresent(use -> roots.put(names.of(use), use));
         Stream.concat(bodies, results).forEach(use -> roots.put(names.of(use), use));
+        service.methods().stream()
+                .flatMap(method -> UnknownFieldsInQuery.request(service, method).stream())
+                .map(UnknownFieldsInQuery::use)
+                .forEach(use -> roots.put(names.of(use), use));
         return List.copyOf(roots.values());
     }
 
@@ -154,6 +158,13 @@ final class CodecsWriter {
     }
 
     private CodeBlock enumScalar(Declaration.EnumType type, ClassName name) {
+        if (type.isNumbered()) {
+            return CodeBlock.of(
+                    "$T.ofNumberedEnum($T::of, $L)",
+                    ModuleClasses.SCALAR,
+                    name,
+                    ShapesWriter.numbered(type));
+        }
         if (type.isOpen()) {
             return CodeBlock.of(
                     "$1T.ofOpenEnum($2T.class, $3T.of($4L), $2T.$5L, $6L)",

@@ -40,7 +40,7 @@ final class EmptyValues {
     }
 
     /** The condition under which a component that may be omitted is written. */
-    static CodeBlock isWritten(Component component, CodeBlock value) {
+    static CodeBlock isWritten(Component component, CodeBlock value, Service service) {
         var use = component.use();
         if (use.type() instanceof Type.OptionalOf || use.type() instanceof Type.ChangeOf) {
             return CodeBlock.of("$L.isPresent()", value);
@@ -50,6 +50,10 @@ final class EmptyValues {
         }
         return switch (use.type()) {
             case Type.ArrayOf _ -> CodeBlock.of("$L.length > 0", value);
+            case Type.EnumRef reference
+                    when service.declaration(reference) instanceof Declaration.EnumType type
+                            && type.isNumbered() ->
+                    CodeBlock.of("$L.number() != 0", value);
             case Type.EnumRef _ -> CodeBlock.of("$L.ordinal() > 0", value);
             case Type.Scalar scalar -> isNotZero(scalar.kind(), value);
             default -> CodeBlock.of("!$L.isEmpty()", value);

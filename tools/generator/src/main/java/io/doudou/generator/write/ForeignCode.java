@@ -60,6 +60,8 @@ final class ForeignCode {
         } else if (rules.remainder().isPresent()) {
             code.addStatement("out.omitUnknown($L, $L, value.getClass())", remainder(), fields);
         }
+        rules.unknownFields()
+                .ifPresent(each -> code.addStatement("out.unknownFields(value.$L())", each));
         return code.build();
     }
 
@@ -85,7 +87,8 @@ final class ForeignCode {
         if (assumed.isPresent() && component.use().nullable()) {
             write =
                     CodeBlock.builder()
-                            .beginControlFlow("if ($L)", EmptyValues.isWritten(component, value))
+                            .beginControlFlow(
+                                    "if ($L)", EmptyValues.isWritten(component, value, service))
                             .add(ordinary)
                             .nextControlFlow("else")
                             .add(constant(index, assumed.get().values().getFirst()))
@@ -162,7 +165,7 @@ final class ForeignCode {
     private CodeBlock isSet(Component component, CodeBlock value) {
         return CodeBlock.of(
                 "$L || $L.isNull($S)",
-                EmptyValues.isWritten(component, value),
+                EmptyValues.isWritten(component, value, service),
                 remainder(),
                 component.wireName());
     }

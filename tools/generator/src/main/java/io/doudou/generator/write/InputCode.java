@@ -3,6 +3,7 @@ package io.doudou.generator.write;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.NameAllocator;
 
+import io.doudou.codec.UnknownFields;
 import io.doudou.generator.model.BodyKind;
 import io.doudou.generator.model.Constraint;
 import io.doudou.generator.model.Declaration;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Writes the handler code that extracts a method's arguments from the request. All values are read
@@ -81,7 +83,9 @@ final class InputCode {
             var leaves = method.leaves().filter(InputCode::isInQueryOrForm);
             var keys =
                     leaves.map(leaf -> leaf.wireName() + (leaf.hints().isFlattened() ? "[" : ""));
-            var names = JavaTypes.literals(keys);
+            var unknown =
+                    UnknownFieldsInQuery.request(service, method).map(_ -> UnknownFields.MEMBER);
+            var names = JavaTypes.literals(Stream.concat(keys, unknown.stream()));
             code.addStatement("input.checkQuery($L)", names);
             if (method.consumes() == BodyKind.FORM || method.consumes() == BodyKind.MULTIPART) {
                 code.addStatement("input.checkForm($L)", names);
@@ -99,6 +103,15 @@ final class InputCode {
 
     /** The arguments in order. */
     CodeBlock arguments(Method method) {
+        var message = UnknownFieldsInQuery.request(service, method);
+        if (message.isPresent()) {
+            var known =
+                    method.parameters().getFirst().components().stream()
+                            .map(this::value)
+                            .collect(CodeBlock.joining(", "));
+            return UnknownFieldsInQuery.received(
+                    message.get(), names, known, allocator.newName("unknown"));
+        }
         return method.parameters().stream()
                 .map(each -> isChecked(each) ? CodeBlock.of("$L", locals.get(each)) : value(each))
                 .collect(CodeBlock.joining(", "));

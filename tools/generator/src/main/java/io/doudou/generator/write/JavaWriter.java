@@ -45,7 +45,7 @@ public final class JavaWriter {
 
     /** Generates the four files of a service; its descriptors have their final field numbers. */
     public List<SourceText> write(Service service, Shapes shapes) {
-        var names = new CodecNames(service);
+        var names = new CodecNames(service, shapes.messages());
         return List.of(
                 file(service, new RoutesWriter(service, names).write()),
                 file(service, new ClientWriter(service, names).write()),
@@ -64,7 +64,7 @@ public final class JavaWriter {
     /** Generates the three files of a topic interface; its descriptors have their final numbers. */
     public List<SourceText> write(Topics topics, Shapes shapes) {
         var contract = topics.contract();
-        var names = new CodecNames(contract);
+        var names = new CodecNames(contract, shapes.messages());
         return List.of(
                 file(contract, new TopicsWriter(topics, names).write()),
                 file(contract, new CodecsWriter(contract, names).write()),

@@ -32,6 +32,8 @@ final class ModuleClasses {
     static final ClassName JSON_WRITER = ClassName.get(CODEC_PACKAGE, "JsonWriter");
     static final ClassName PRIMITIVE_ARRAYS = ClassName.get(CODEC_PACKAGE, "PrimitiveArrays");
     static final ClassName REMAINDER = ClassName.get(CODEC_PACKAGE, "Remainder");
+    static final ClassName PROTOBUF_MERGE =
+            ClassName.get(CODEC_PACKAGE + ".binary", "ProtobufMerge");
     static final ClassName REQUEST_CHECKS = ClassName.get(CODEC_PACKAGE, "RequestChecks");
     static final ClassName SCALAR = ClassName.get(CODEC_PACKAGE, "Scalar");
 

@@ -27,10 +27,12 @@ final class ReadCode {
     private final JavaTypes types;
     private final CodecNames names;
     private final LimitCode limits;
+    private final WriteCode writeCode;
     private final Deque<TypeUse> pending = new ArrayDeque<>();
     private final Set<TypeUse> requested = new HashSet<>();
 
-    ReadCode(Service service, CodecNames names, LimitCode limits) {
+    ReadCode(Service service, CodecNames names, LimitCode limits, WriteCode writeCode) {
+        this.writeCode = writeCode;
         this.service = service;
         this.types = new JavaTypes(service);
         this.names = names;
@@ -46,6 +48,16 @@ final class ReadCode {
                         ModuleClasses.JSON_READER,
                         ModuleClasses.readMethod(scalar.kind()))
                 : CodeBlock.of("$T::$L", names.pieces().owner(names.of(use)), method(use));
+    }
+
+    /** An expression for the codec of a type. */
+    CodeBlock codec(TypeUse use) {
+        return CodeBlock.of(
+                "$T.<$T>of($L, $L)",
+                ModuleClasses.JSON_CODEC,
+                types.of(use),
+                function(use),
+                writeCode.function(use));
     }
 
     /** Whether a method of {@code JsonReader} alone reads it. */

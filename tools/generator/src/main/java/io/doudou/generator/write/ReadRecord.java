@@ -51,7 +51,14 @@ final class ReadRecord {
         if (record.foreign().remainder().isPresent()) {
             code.addStatement("object.keepRemainder()");
         }
+        if (keepsUnknownFields()) {
+            code.addStatement("object.keepUnknownFields()");
+        }
         return code.add(fields()).add(discardReadOnly()).add(result()).build();
+    }
+
+    private boolean keepsUnknownFields() {
+        return record.foreign().unknownFields().isPresent();
     }
 
     private CodeBlock discardReadOnly() {
@@ -148,7 +155,7 @@ final class ReadRecord {
                         record.arguments().isEmpty() ? "new $T($L)" : "new $T<>($L)",
                         JavaTypes.className(record.javaName()),
                         arguments());
-        if (!checks.isEmpty()) {
+        if (!checks.isEmpty() || keepsUnknownFields()) {
             return code.add(checked(constructor)).build();
         }
         var statement = CodeBlock.of("return $L", constructor);
@@ -161,6 +168,10 @@ final class ReadRecord {
     private CodeBlock arguments() {
         var values = new ArrayList<CodeBlock>();
         locals.forEach(each -> values.add(CodeBlock.of("$L", each)));
+        if (keepsUnknownFields()) {
+            values.add(CodeBlock.of("object.unknownFields()"));
+            return CodeBlock.join(values, ", ");
+        }
         if (record.foreign().remainder().isEmpty()) {
             return CodeBlock.of("$L", String.join(", ", locals));
         }
@@ -186,7 +197,7 @@ final class ReadRecord {
                 .build();
     }
 
-    /** Validates record-level constraints after construction. */
+    /** Merges unknown fields and validates record-level constraints after construction. */
     private CodeBlock checked(CodeBlock constructor) {
         var code = CodeBlock.builder();
         var type = types.of(new Type.RecordRef(record.name()));
@@ -195,9 +206,25 @@ final class ReadRecord {
         } else {
             code.addStatement("var made = $L", constructor);
         }
+        if (keepsUnknownFields()) {
+            names.descriptor(record).ifPresent(each -> code.add(merge(each)));
+        }
         for (var check : checks) {
             code.addStatement(check.inJson());
         }
         return code.addStatement("return made").build();
+    }
+
+    private CodeBlock merge(CodeBlock descriptor) {
+        var codec = readCode.codec(TypeUse.of(new Type.RecordRef(record.name())));
+        return CodeBlock.builder()
+                .beginControlFlow("if (object.needsMerge())")
+                .addStatement(
+                        "made = object.merge(new $T<>($L, $L), made)",
+                        ModuleClasses.PROTOBUF_MERGE,
+                        descriptor,
+                        codec)
+                .endControlFlow()
+                .build();
     }
 }

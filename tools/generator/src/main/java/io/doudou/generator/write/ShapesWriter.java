@@ -6,6 +6,8 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.TypeSpec;
 
 import io.doudou.codec.MessageShape.Form;
+import io.doudou.generator.model.Component;
+import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.shape.Field;
 import io.doudou.generator.shape.Shapes;
@@ -13,8 +15,10 @@ import io.doudou.generator.shape.Shapes.EnumDescriptor;
 import io.doudou.generator.shape.Shapes.Message;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 
 import javax.lang.model.element.Modifier;
 
@@ -30,10 +34,15 @@ final class ShapesWriter {
     private final Shapes shapes;
     private final JavaTypes types;
 
+    /** By their qualified names. */
+    private final Map<String, Declaration> declarations = new HashMap<>();
+
     ShapesWriter(Service service, Shapes shapes) {
         this.service = service;
         this.shapes = shapes;
         this.types = new JavaTypes(service);
+        service.declarations()
+                .forEach(each -> declarations.put(each.javaName().canonicalName(), each));
     }
 
     TypeSpec write() {
@@ -105,8 +114,13 @@ final class ShapesWriter {
         // Enums come first, which is how fields distinguish them from messages.
         shapes.enums().forEach(each -> code.add(constants(each)));
         boolean isLarge = shapes.messages().size() > STATEMENTS_MAX;
-        shapes.messages()
-                .forEach(each -> code.add(isLarge && isPlain(each) ? plain(each) : message(each)));
+        for (var each : shapes.messages()) {
+            var fields = isLarge && isPlain(each) ? plain(each) : message(each);
+            code.add(
+                    keepsUnknownFields(each)
+                            ? CodeBlock.of("$L.keepUnknownFields()", fields)
+                            : fields);
+        }
         for (var each : shapes.procedures()) {
             var format = "shapes.procedure($S, $S, $S)";
             code.add(CodeBlock.of(format, each.endpoint(), each.request(), each.response()));
@@ -123,7 +137,11 @@ final class ShapesWriter {
     }
 
     /** The constants indexed by number, with an empty name for each unused number. */
-    private static CodeBlock constants(EnumDescriptor type) {
+    private CodeBlock constants(EnumDescriptor type) {
+        if (declarations.get(type.owner()) instanceof Declaration.EnumType open
+                && open.isNumbered()) {
+            return CodeBlock.of("shapes.openConstants($S, $L)", type.name(), numbered(open));
+        }
         var names = new ArrayList<CodeBlock>();
         for (var constant : type.list()) {
             while (names.size() < constant.number()) {
@@ -134,11 +152,33 @@ final class ShapesWriter {
         return CodeBlock.of("shapes.constants($S, $L)", type.name(), CodeBlock.join(names, ", "));
     }
 
+    /** The constants of an open enum as arguments: {@code "PAID=1"}. */
+    static CodeBlock numbered(Declaration.EnumType type) {
+        return JavaTypes.literals(
+                type.constants().stream()
+                        .map(each -> each.wireName() + "=" + each.wire().number()));
+    }
+
+    private boolean keepsUnknownFields(Message message) {
+        return declarations.get(message.owner()) instanceof Declaration.RecordType record
+                && record.foreign().unknownFields().isPresent();
+    }
+
+    private boolean isUnpacked(Message message, Field field) {
+        return declarations.get(message.owner()) instanceof Declaration.RecordType record
+                && record.components().stream()
+                        .map(Component::wire)
+                        .anyMatch(each -> each.isUnpacked() && each.number() == field.number());
+    }
+
     /** Whether it is a record whose fields are numbered by position, and have no default. */
-    private static boolean isPlain(Message message) {
+    private boolean isPlain(Message message) {
         int next = 1;
         for (var field : message.fields()) {
-            if (field.number() != next++ || field.hasDefault() || field.isKeyed()) {
+            if (field.number() != next++
+                    || field.hasDefault()
+                    || field.isKeyed()
+                    || isUnpacked(message, field)) {
                 return false;
             }
         }
@@ -156,7 +196,7 @@ final class ShapesWriter {
         return field.cardinality() + " " + type + " " + field.name();
     }
 
-    private static CodeBlock message(Message message) {
+    private CodeBlock message(Message message) {
         var code = CodeBlock.builder();
         code.add("shapes.$L($S", message.form().name().toLowerCase(Locale.ROOT), message.name());
         if (message.form() == Form.CHOICE || message.form() == Form.ONEOF) {
@@ -175,6 +215,7 @@ final class ShapesWriter {
                         ModuleClasses.FIELD_KIND,
                         field.keyType().toUpperCase(Locale.ROOT));
             }
+            code.add(isUnpacked(message, field) ? ".unpacked()" : "");
             next = field.number() + 1;
         }
         return code.build();

@@ -212,13 +212,13 @@ final class WriteCode {
             var values = ((Type.MapOf) component.use().type()).value();
             code.addStatement("out.rest($L, $L, $L, $L)", names, index, value, function(values));
         } else if (component.use().type() instanceof Type.ChangeOf change) {
-            code.beginControlFlow("if ($L)", EmptyValues.isWritten(component, value))
+            code.beginControlFlow("if ($L)", EmptyValues.isWritten(component, value, service))
                     .addStatement("$L", name)
                     .addStatement("$L", value(change.value(), CodeBlock.of("$L.get()", value)))
                     .endControlFlow();
         } else if (isOmitted(component)
                 && !record.foreign().nullIfSet().contains(component.name())) {
-            code.beginControlFlow("if ($L)", EmptyValues.isWritten(component, value))
+            code.beginControlFlow("if ($L)", EmptyValues.isWritten(component, value, service))
                     .addStatement("$L", name)
                     .addStatement("$L", nonEmpty(component, value))
                     .endControlFlow();
