@@ -73,6 +73,18 @@ public final class Routes {
         return new Routes(service, contract, more, resources, shapes, errors, version);
     }
 
+    /**
+     * Adds the route of a procedure, and one for each of its {@link io.doudou.service.HttpRules}.
+     * For generated code.
+     */
+    public Routes routeWithRules(Route route, String... rules) {
+        var more = route(route);
+        for (var rule : rules) {
+            more = more.route(RuleRoute.of(route, rule, shapes));
+        }
+        return more;
+    }
+
     /** Returns a copy with this filter around each route. */
     public Routes filtered(Filter filter) {
         var filtered =

@@ -23,6 +23,8 @@ import io.doudou.generator.write.TableDocument;
 import io.doudou.generator.write.ToolsWriter;
 
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -190,6 +192,14 @@ public final class DoudouProcessor extends AbstractProcessor {
             }
         } catch (IOException failure) {
             processingEnv.getMessager().printError("cannot write: " + failure.getMessage(), type);
+        } catch (RuntimeException defect) {
+            var trace = new StringWriter();
+            defect.printStackTrace(new PrintWriter(trace));
+            processingEnv
+                    .getMessager()
+                    .printError(
+                            "Doudou's generator failed on this type; please report it: " + trace,
+                            type);
         }
     }
 

@@ -1,24 +1,16 @@
 package io.doudou.protoc;
 
 import com.google.protobuf.Descriptors.Descriptor;
-import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
 
-import org.jspecify.annotations.Nullable;
-
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-
-import javax.lang.model.SourceVersion;
 
 /**
  * Finds the unsupported parts of a {@code .proto} file, each with its line and column and what to
@@ -44,8 +36,7 @@ final class Checks {
      */
     static List<String> of(FileDescriptor file, Defaults defaults) {
         var checks = new Checks(file, defaults);
-        checks.checkPackage(file);
-        file.getEnumTypes().forEach(checks::check);
+
         file.getMessageTypes().forEach(checks::check);
         file.getServices().forEach(checks::check);
         return checks.problems.stream()
@@ -61,64 +52,15 @@ final class Checks {
         problems.add(new Problem(text.position(element), message));
     }
 
-    private void checkPackage(FileDescriptor file) {
-        var name = Names.packageOf(file);
-        if (!SourceVersion.isName(name)) {
-            var wrong = name.isEmpty() ? "the file has no package" : name + " is not valid";
-            var advice =
-                    ": write 'package' or 'option java_package' with a valid Java package"
-                            + " name";
-            problems.add(new Problem(text.position(), wrong + advice));
-        }
-    }
-
-    private void checkType(GenericDescriptor type, @Nullable Descriptor outer) {
-        if (!Names.isType(type.getName())) {
-            report(type, type.getName() + " cannot be the name of a type in Java");
-        }
-        for (var each = outer; each != null; each = each.getContainingType()) {
-            if (each.getName().equals(type.getName())) {
-                report(
-                        type,
-                        type.getName() + " is nested in a message of the same name: rename one");
-            }
-        }
-    }
-
-    private void check(EnumDescriptor type) {
-        checkType(type, type.getContainingType());
-        for (var constant : type.getValues()) {
-            if (!SourceVersion.isName(constant.getName())) {
-                report(constant, constant.getName() + " cannot be the name of a constant in Java");
-            }
-        }
-    }
-
     private void check(Descriptor message) {
         if (Names.isEntry(message)) {
             return;
         }
-        checkType(message, message.getContainingType());
+
         checkWidth(message);
         message.getFields().forEach(this::check);
-        checkNames(message);
-        message.getEnumTypes().forEach(this::check);
-        message.getNestedTypes().forEach(this::check);
-    }
 
-    private void checkNames(Descriptor message) {
-        var taken = new HashMap<String, String>();
-        for (var field : message.getFields()) {
-            if (field.getRealContainingOneof() == null) {
-                checkName(field, Names.component(field), taken);
-            }
-        }
-        for (var oneof : message.getRealOneofs()) {
-            checkName(oneof, Names.component(oneof), taken);
-            checkOneofType(message, Names.oneofType(oneof), oneof);
-            var cases = new HashMap<String, String>();
-            oneof.getFields().forEach(each -> checkName(each, Names.caseOf(each), cases));
-        }
+        message.getNestedTypes().forEach(this::check);
     }
 
     private void checkWidth(Descriptor message) {
@@ -138,30 +80,6 @@ final class Checks {
                          + " double counts twice; it needs %s: delete unused fields from your copy"
                          + " of the file, and they are carried as unknown fields")
                             .formatted(message.getName(), COMPONENTS_MAX, width));
-        }
-    }
-
-    private void checkName(GenericDescriptor element, String name, Map<String, String> taken) {
-        var other = taken.putIfAbsent(name, element.getName());
-        if (other != null) {
-            report(
-                    element,
-                    "%s and %s would both be %s in Java: rename one"
-                            .formatted(other, element.getName(), name));
-        }
-    }
-
-    private void checkOneofType(Descriptor message, String name, GenericDescriptor oneof) {
-        var nested = new HashSet<String>();
-        message.getNestedTypes().forEach(each -> nested.add(each.getName()));
-        message.getEnumTypes().forEach(each -> nested.add(each.getName()));
-        for (var each = message; each != null; each = each.getContainingType()) {
-            nested.add(each.getName());
-        }
-        if (nested.contains(name)) {
-            report(
-                    oneof,
-                    "the oneof would be the type " + name + ", which already exists: rename it");
         }
     }
 
@@ -199,24 +117,13 @@ final class Checks {
     }
 
     private void check(ServiceDescriptor service) {
-        checkType(service, null);
-        var taken = new HashSet<String>();
-        service.getMethods().forEach(method -> check(method, taken));
+
+        service.getMethods().forEach(this::check);
     }
 
-    private void check(MethodDescriptor method, Set<String> taken) {
-        if (!Names.isMethod(method)) {
-            report(
-                    method,
-                    "%s must begin with a capital, and %s be a name that a method may have in Java"
-                            .formatted(method.getName(), Names.method(method)));
-        }
-        if (!taken.add(Names.method(method))) {
-            report(method, "there is another " + Names.method(method) + ": rename one");
-        }
+    private void check(MethodDescriptor method) {
         checkMessage(method, method.getInputType(), method.isClientStreaming(), "takes");
         checkMessage(method, method.getOutputType(), method.isServerStreaming(), "gives");
-        HttpRoute.of(method).problems().forEach(each -> report(method, each));
     }
 
     private void checkMessage(

@@ -8,9 +8,11 @@ import com.google.protobuf.compiler.PluginProtos.CodeGeneratorRequest;
 import com.google.protobuf.compiler.PluginProtos.CodeGeneratorResponse;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Handles a request of {@code protoc}: returns the sources of all files, or all their problems. */
 final class Generation {
@@ -19,26 +21,76 @@ final class Generation {
             CodeGeneratorResponse.Feature.FEATURE_PROTO3_OPTIONAL_VALUE
                     | CodeGeneratorResponse.Feature.FEATURE_SUPPORTS_EDITIONS_VALUE;
 
+    /** The option that also generates the types of imported files, where they are used. */
+    private static final String IMPORTS = "imports=generate";
+
     private Generation() {}
 
     static CodeGeneratorResponse respond(CodeGeneratorRequest request) {
+        return respond(request, warning -> {});
+    }
+
+    static CodeGeneratorResponse respond(CodeGeneratorRequest request, Consumer<String> warnings) {
         var response =
                 CodeGeneratorResponse.newBuilder()
                         .setSupportedFeatures(FEATURES)
                         .setMinimumEdition(Edition.EDITION_PROTO2_VALUE)
                         .setMaximumEdition(Edition.EDITION_2024_VALUE);
-        var defaults = Defaults.of(request.getParameter());
+
+        try {
+            return generate(request, response, warnings).build();
+        } catch (InternalFailure defect) {
+            return response.clearFile().setError(String.valueOf(defect.getMessage())).build();
+        }
+    }
+
+    private static CodeGeneratorResponse.Builder generate(
+            CodeGeneratorRequest request,
+            CodeGeneratorResponse.Builder response,
+            Consumer<String> warnings) {
+        var options =
+                new ArrayList<>(List.of(request.getParameter().strip().split("\\s*,\\s*", -1)));
+        boolean hasImports = options.remove(IMPORTS);
+        var defaults = Defaults.of(String.join(",", options));
+        Defaults.warning(String.join(",", options)).ifPresent(warnings);
         var known = link(request.getProtoFileList());
-        var wanted = request.getFileToGenerateList().stream().map(known::get).toList();
-        var problems = new ArrayList<String>();
-        wanted.forEach(file -> problems.addAll(Checks.of(file, defaults)));
+        var named = request.getFileToGenerateList().stream().map(known::get).toList();
+        var wanted = hasImports ? UsedImports.with(named) : named;
+        var problems = new ArrayList<>(duplicates(wanted));
+        wanted.forEach(
+                file -> InternalFailure.at(file, () -> problems.addAll(Checks.of(file, defaults))));
         if (!problems.isEmpty()) {
-            return response.setError(String.join("\n", problems)).build();
+            return response.setError(String.join("\n", problems));
         }
-        for (var file : wanted) {
-            response.addAllFile(JavaSourceFiles.of(file, known.values(), defaults));
+        var routes = new RoutePlan(named, defaults);
+        routes.warnings().forEach(warnings);
+        wanted.forEach(
+                file ->
+                        response.addAllFile(
+                                JavaSourceFiles.of(file, known.values(), defaults, routes)));
+        return response;
+    }
+
+    /** Types of different packages can meet in one {@code java_package}. */
+    private static List<String> duplicates(List<FileDescriptor> files) {
+        var problems = new ArrayList<String>();
+        var owners = new HashMap<String, String>();
+        for (var file : files) {
+            for (var type : Names.types(file)) {
+                var name = Names.packageOf(file) + "." + Names.type(type);
+                var other = owners.putIfAbsent(name, type.getFullName());
+                if (other != null) {
+                    problems.add(
+                            "%s: %s and %s would both be %s: give one file another java_package"
+                                    .formatted(
+                                            new ProtoSourceInfo(file).position(type),
+                                            other,
+                                            type.getFullName(),
+                                            name));
+                }
+            }
         }
-        return response.build();
+        return problems;
     }
 
     /** Files by their names; {@code protoc} lists each after those that it imports. */

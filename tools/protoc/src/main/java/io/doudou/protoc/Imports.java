@@ -27,9 +27,9 @@ final class Imports {
         this.packageName = Names.packageOf(file);
         for (var each : all) {
             if (Names.packageOf(each).equals(packageName)) {
-                each.getMessageTypes().forEach(type -> inPackage.add(type.getName()));
-                each.getEnumTypes().forEach(type -> inPackage.add(type.getName()));
-                each.getServices().forEach(type -> inPackage.add(type.getName()));
+                each.getMessageTypes().forEach(type -> inPackage.add(Names.type(type)));
+                each.getEnumTypes().forEach(type -> inPackage.add(Names.type(type)));
+                each.getServices().forEach(type -> inPackage.add(Names.type(type)));
             }
         }
         file.getMessageTypes().forEach(this::addNested);
@@ -42,10 +42,10 @@ final class Imports {
             oneof.getFields().forEach(field -> nestedNames.add(Names.caseOf(field)));
         }
         for (var type : message.getEnumTypes()) {
-            nestedNames.add(type.getName());
+            nestedNames.add(Names.type(type));
         }
         for (var type : message.getNestedTypes()) {
-            nestedNames.add(type.getName());
+            nestedNames.add(Names.type(type));
             addNested(type);
         }
     }

@@ -1,6 +1,7 @@
 package io.doudou.protoc;
 
 import com.google.protobuf.Descriptors.FileDescriptor;
+import com.google.protobuf.Descriptors.GenericDescriptor;
 import com.google.protobuf.compiler.PluginProtos.CodeGeneratorResponse;
 
 import java.util.ArrayList;
@@ -31,18 +32,25 @@ final class JavaSourceFiles {
      * @param all the known files
      */
     static List<CodeGeneratorResponse.File> of(
-            FileDescriptor file, Collection<FileDescriptor> all, Defaults defaults) {
+            FileDescriptor file,
+            Collection<FileDescriptor> all,
+            Defaults defaults,
+            RoutePlan routes) {
         var files = new JavaSourceFiles(file, all, defaults);
         for (var type : file.getEnumTypes()) {
-            files.add(type.getName(), (text, writer) -> writer.write(type, text));
+            files.add(type, (text, writer) -> writer.write(type, text));
         }
         for (var type : file.getMessageTypes()) {
-            files.add(type.getName(), (text, writer) -> writer.write(type, text));
+            files.add(type, (text, writer) -> writer.write(type, text));
         }
-        for (var type : file.getServices()) {
-            files.add(type.getName(), (text, writer) -> writer.write(type, text));
+        for (var type : routes.services(file)) {
+            files.add(type, (text, writer) -> writer.write(type, routes, text));
         }
         return files.files;
+    }
+
+    private void add(GenericDescriptor type, BiConsumer<JavaText, Writer> writing) {
+        InternalFailure.at(type, () -> add(Names.type(type), writing));
     }
 
     private void add(String name, BiConsumer<JavaText, Writer> writing) {

@@ -19,9 +19,20 @@ public final class ProtocPlugin {
      * @throws IOException when input or output fail, or the input is not a request
      */
     public static void main(String[] arguments) throws IOException {
+        try (var loader = new LoaderWithoutUnsafe()) {
+            var respond =
+                    loader.loadClass(ProtocPlugin.class.getName()).getDeclaredMethod("respond");
+            respond.setAccessible(true);
+            respond.invoke(null);
+        } catch (ReflectiveOperationException failure) {
+            throw new IOException("cannot handle the request of protoc", failure);
+        }
+    }
+
+    static void respond() throws IOException {
         var request = CodeGeneratorRequest.parseFrom(System.in);
-        Defaults.warning(request.getParameter()).ifPresent(System.err::println);
-        Generation.respond(request).writeTo(System.out);
+
+        Generation.respond(request, System.err::println).writeTo(System.out);
         System.out.flush();
     }
 }

@@ -9,6 +9,7 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Writes one type of a {@code .proto} file as Java. Not thread-safe. */
 final class Writer {
@@ -31,13 +32,15 @@ final class Writer {
             return;
         }
         text.doc(comments.comment(type), List.of());
-        text.open("public enum " + type.getName());
+        text.open("public enum " + Names.type(type));
         var constants = type.getValues();
         for (int i = 0; i < constants.size(); i++) {
             var constant = constants.get(i);
             var end = i == constants.size() - 1 ? "" : ",";
             text.doc(comments.comment(constant), List.of());
-            text.line(onWire(constant.getNumber(), "") + constant.getName() + end);
+            var name = Names.constant(constant);
+            var renamed = name.equals(constant.getName()) ? "" : jsonName(constant.getName()) + " ";
+            text.line(onWire(constant.getNumber(), "") + renamed + name + end);
         }
         text.close();
     }
@@ -72,7 +75,7 @@ final class Writer {
                         && message.getFields().stream().noneMatch(FieldDescriptor::hasDefaultValue)
                         && message.getEnumTypes().isEmpty()
                         && message.getRealOneofs().isEmpty();
-        text.list("public record " + message.getName(), components, isBare ? " {}" : " {");
+        text.list("public record " + Names.type(message), components, isBare ? " {}" : " {");
         if (isBare) {
             return;
         }
@@ -135,7 +138,7 @@ final class Writer {
         for (var field : withoutGroups(oneof.getFields())) {
             text.blankLine();
             text.doc(comments.comment(field), List.of());
-            text.line(jsonName(field.getJsonName()));
+            text.line(jsonName(Names.jsonName(field)));
             text.list(
                     "record " + Names.caseOf(field),
                     List.of(onWire(field) + value(field) + " value"),
@@ -146,13 +149,14 @@ final class Writer {
 
     private String component(FieldDescriptor field) {
         var name = Names.component(field);
-        var renamed = name.equals(field.getJsonName()) ? "" : jsonName(field.getJsonName()) + " ";
+        var renamed =
+                name.equals(Names.jsonName(field)) ? "" : jsonName(Names.jsonName(field)) + " ";
         return onWire(field) + renamed + type(field) + " " + name;
     }
 
     private String component(OneofDescriptor oneof) {
         var name = Names.component(oneof);
-        var json = Names.json(oneof.getName());
+        var json = Names.jsonName(oneof);
         var renamed = name.equals(json) ? "" : jsonName(json) + " ";
         var type = generic("java.util.Optional", Names.oneofType(oneof));
         return onWire(0, "oneof") + renamed + type + " " + name;
@@ -162,7 +166,10 @@ final class Writer {
         return "@%s(\"%s\")"
                 .formatted(
                         imports.of(SERVICE + "JsonName"),
-                        name.replace("\\", "\\\\").replace("\"", "\\\""));
+                        name.replace("\\", "\\\\")
+                                .replace("\"", "\\\"")
+                                .replace("\n", "\\n")
+                                .replace("\r", "\\r"));
     }
 
     private String onWire(FieldDescriptor field) {
@@ -210,20 +217,19 @@ final class Writer {
         return primitive.isEmpty() ? boxed(field) : primitive;
     }
 
-    void write(ServiceDescriptor service, JavaText text) {
+    void write(ServiceDescriptor service, RoutePlan routes, JavaText text) {
         text.doc(comments.comment(service), List.of());
         text.line("@%s(\"%s\")".formatted(imports.of(SERVICE + "Service"), Names.service(service)));
-        text.open("public interface " + service.getName());
+        text.open("public interface " + Names.type(service));
         for (var method : service.getMethods()) {
             text.blankLine();
-            write(method, text);
+            write(method, routes.of(method), text);
         }
         text.close();
     }
 
-    private void write(MethodDescriptor method, JavaText text) {
-        var route = HttpRoute.of(method);
-        boolean isSpread = !route.variables().isEmpty();
+    private void write(MethodDescriptor method, HttpRoute route, JavaText text) {
+        boolean isSpread = route.isSpread();
         var fields = isSpread ? method.getInputType().getFields() : List.<FieldDescriptor>of();
         var docs = new ArrayList<String>();
         var parameters = new ArrayList<String>();
@@ -242,7 +248,28 @@ final class Writer {
         if (!route.verb().isEmpty()) {
             text.line("@%s(\"%s\")".formatted(imports.of(SERVICE + route.verb()), route.path()));
         }
+        write(route.rules(), text);
+        if (!Names.isReversible(method)) {
+            text.line(
+                    "@%s(\"%s/%s\")"
+                            .formatted(
+                                    imports.of(SERVICE + "RpcName"),
+                                    method.getService().getFullName(),
+                                    method.getName()));
+        }
         text.list(result(method) + " " + Names.method(method), parameters, ";");
+    }
+
+    private void write(List<HttpRule> rules, JavaText text) {
+        if (rules.isEmpty()) {
+            return;
+        }
+        if (rules.stream().allMatch(rule -> Set.of("GET", "PUT", "DELETE").contains(rule.verb()))) {
+            text.line("@" + imports.of(SERVICE + "Idempotent"));
+        }
+        text.line("@" + imports.of(SERVICE + "HttpRules") + "({");
+        rules.forEach(rule -> text.line("    \"" + rule.annotated() + "\","));
+        text.line("})");
     }
 
     private List<String> request(MethodDescriptor method) {

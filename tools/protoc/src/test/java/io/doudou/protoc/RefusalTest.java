@@ -52,6 +52,7 @@ class RefusalTest {
                         "reserved.proto");
         var result = Protoc.run(BAD, arguments);
         assertThat(result.status()).isEqualTo(1);
+        assertThat(result.text()).doesNotContain("WARNING");
         assertThat(result.text()).contains(Files.readString(BAD.resolve("reserved.txt")).strip());
         try (var files = Files.list(output)) {
             assertThat(files).containsExactly(plugin);
@@ -66,7 +67,7 @@ class RefusalTest {
                 plugin,
                 """
                 #!/bin/sh
-                exec "%s" --sun-misc-unsafe-memory-access=allow -cp "%s" %s
+                exec "%s" -cp "%s" %s
                 """
                         .formatted(
                                 java,

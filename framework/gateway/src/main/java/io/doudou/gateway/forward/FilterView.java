@@ -85,14 +85,13 @@ record FilterView(Head head, Kind kind, Route route, Request shown) {
         var variables = new HashMap<String, String>();
         for (int i = 0; i < names.size(); i++) {
             if (PathTree.isVariable(names.get(i))) {
-                variables.put(name(names.get(i)), Percent.decodePath(values.get(i)));
+                int end = values.get(i).length() - PathTree.suffix(names.get(i)).length();
+                variables.put(
+                        PathTree.name(names.get(i)),
+                        Percent.decodePath(values.get(i).substring(0, end)));
             }
         }
         return Map.copyOf(variables);
-    }
-
-    private static String name(String variable) {
-        return variable.substring(1, variable.length() - 1);
     }
 
     /**
@@ -133,8 +132,14 @@ record FilterView(Head head, Kind kind, Route route, Request shown) {
             return Percent.encode(shown.root() + passed.path()).replace("%2F", "/");
         }
         return PathTree.segments(route.path()).stream()
-                .map(it -> PathTree.isVariable(it) ? variables.getOrDefault(name(it), "") : it)
-                .map(Percent::encode)
+                .map(
+                        it ->
+                                PathTree.isVariable(it)
+                                        ? Percent.encode(
+                                                        variables.getOrDefault(
+                                                                PathTree.name(it), ""))
+                                                + PathTree.suffix(it)
+                                        : Percent.encode(it))
                 .collect(Collectors.joining("/", "/", ""));
     }
 

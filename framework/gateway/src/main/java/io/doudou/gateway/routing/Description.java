@@ -134,7 +134,9 @@ record Description(long startedMillis, Map<String, Description.Part> services) {
             var segments = PathTree.segments(path);
             require(segments.size() <= SEGMENTS_MAX, "a path has too many segments");
             require(
-                    segments.stream().filter(PathTree::isVariable).allMatch(it -> it.endsWith("}")),
+                    segments.stream()
+                            .filter(PathTree::isVariable)
+                            .allMatch(it -> it.endsWith("}" + PathTree.suffix(it))),
                     "a path has a malformed variable");
         }
         return path;

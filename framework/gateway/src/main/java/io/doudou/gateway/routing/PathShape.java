@@ -12,7 +12,11 @@ record PathShape(List<String> segments) {
     static PathShape of(String pattern) {
         return new PathShape(
                 PathTree.segments(pattern).stream()
-                        .map(segment -> PathTree.isVariable(segment) ? VARIABLE : segment)
+                        .map(
+                                segment ->
+                                        PathTree.isVariable(segment)
+                                                ? VARIABLE + PathTree.suffix(segment)
+                                                : segment)
                         .toList());
     }
 
@@ -32,14 +36,18 @@ record PathShape(List<String> segments) {
     }
 
     private static boolean takes(String variable, String fixed) {
-        return variable.equals(VARIABLE) && !fixed.isEmpty();
+        var suffix = PathTree.suffix(variable);
+        return PathTree.isVariable(variable)
+                && fixed.length() > suffix.length()
+                && fixed.endsWith(suffix);
     }
 
     /** Whether a path that matches both goes to this one: the first fixed segment wins. */
     boolean precedes(PathShape other) {
         for (int i = 0; i < segments.size(); i++) {
             if (!segments.get(i).equals(other.segments.get(i))) {
-                return !segments.get(i).equals(VARIABLE);
+                return !PathTree.isVariable(segments.get(i))
+                        || other.segments.get(i).equals(VARIABLE);
             }
         }
         return false;

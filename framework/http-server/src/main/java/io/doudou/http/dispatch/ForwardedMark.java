@@ -68,7 +68,7 @@ public final class ForwardedMark {
         boolean isInVariable = false;
         for (int i = 0; i < path.length(); i++) {
             char c = path.charAt(i);
-            if (c == '/' || !isInVariable) {
+            if (c == '/' || !isInVariable || path.startsWith("}:", i)) {
                 hash = 65_599 * hash + c;
                 isInVariable = c == '{' && i > 0 && path.charAt(i - 1) == '/';
             }

@@ -58,8 +58,11 @@ public final class PathTree<T> {
             return null;
         }
         var segments = segments(path);
+        // An escaped colon is part of a value.
+        int colon = segments.getLast().lastIndexOf(':');
+        var suffix = colon > 0 ? segments.getLast().substring(colon) : "";
         segments.replaceAll(Percent::decodePath);
-        return root.find(segments, 0, values);
+        return root.find(segments, 0, suffix, values);
     }
 
     /** The segments of a path or pattern, which begins with a slash. */
@@ -72,10 +75,24 @@ public final class PathTree<T> {
         return segment.startsWith("{");
     }
 
+    /**
+     * The custom verb after a variable in the last segment, as in {@code {id}:cancel}; else empty.
+     */
+    public static String suffix(String segment) {
+        int end = segment.lastIndexOf('}') + 1;
+        return isVariable(segment) && segment.startsWith(":", end) ? segment.substring(end) : "";
+    }
+
+    /** The name of a segment that is a variable. */
+    public static String name(String variable) {
+        return variable.substring(1, variable.length() - suffix(variable).length() - 1);
+    }
+
     /** A node in the tree of path segments. */
     private static final class Segment<T> {
 
         private final Map<String, Segment<T>> named = new HashMap<>();
+        private final Map<String, Segment<T>> bySuffix = new HashMap<>();
         private @Nullable T value;
         private @Nullable Segment<T> variable;
 
@@ -83,30 +100,38 @@ public final class PathTree<T> {
             if (!isVariable(text)) {
                 return named.computeIfAbsent(text, name -> new Segment<>());
             }
-            names.add(text.substring(1, text.length() - 1));
+            names.add(name(text));
+            if (!suffix(text).isEmpty()) {
+                return bySuffix.computeIfAbsent(suffix(text), _ -> new Segment<>());
+            }
             if (variable == null) {
                 variable = new Segment<>();
             }
             return variable;
         }
 
-        @Nullable T find(List<String> segments, int at, List<String> values) {
+        @Nullable T find(List<String> segments, int at, String suffix, List<String> values) {
             if (at == segments.size()) {
                 return value;
             }
             var text = segments.get(at);
             var next = named.get(text);
-            var found = next == null ? null : next.find(segments, at + 1, values);
-            return found != null ? found : viaVariable(text, segments, at, values);
+            var found = next == null ? null : next.find(segments, at + 1, suffix, values);
+            return found != null ? found : viaVariable(text, segments, at, suffix, values);
         }
 
         private @Nullable T viaVariable(
-                String text, List<String> segments, int at, List<String> values) {
+                String text, List<String> segments, int at, String suffix, List<String> values) {
+            var custom = at == segments.size() - 1 ? bySuffix.get(suffix) : null;
+            if (custom != null && custom.value != null && text.endsWith(suffix)) {
+                values.addLast(text.substring(0, text.length() - suffix.length()));
+                return custom.value;
+            }
             if (variable == null || text.isEmpty()) {
                 return null;
             }
             values.addLast(text);
-            var found = variable.find(segments, at + 1, values);
+            var found = variable.find(segments, at + 1, suffix, values);
             if (found == null) {
                 values.removeLast();
             }

@@ -4,6 +4,7 @@ import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Place;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
+import io.doudou.generator.shape.Procedures;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +38,22 @@ final class RouteRules {
             rules.checkClashes(service.methods());
         }
         rules.checkNames(service.methods());
+        service.methods().forEach(each -> rules.checkHttpRules(service, each));
         return rules.problems;
+    }
+
+    private void checkHttpRules(Service service, Method method) {
+        if (method.settings().httpRules().isEmpty()) {
+            return;
+        }
+        boolean takesMessage =
+                method.parameters().isEmpty()
+                        || (Procedures.hasOnlyBody(method) && !method.takesStream());
+        if (!takesMessage || !Procedures.isProcedure(service, method)) {
+            add(
+                    method,
+                    "@HttpRules needs a method that gRPC can call, with one record as its body");
+        }
     }
 
     private void checkPath(Pattern allowed, Method method) {

@@ -17,6 +17,8 @@ import java.util.List;
  * @param remote the settings for calling a third party
  * @param isPublic whether the gateway routes it
  * @param tool the name under which agents call it; empty if it is no tool
+ * @param rpcName such as {@code hotel.Rooms/import}; empty if the Java names determine it
+ * @param httpRules its further routes
  */
 public record MethodSettings(
         String mediaType,
@@ -30,7 +32,9 @@ public record MethodSettings(
         int invalidStatus,
         RemoteSettings remote,
         boolean isPublic,
-        String tool) {
+        String tool,
+        String rpcName,
+        List<String> httpRules) {
 
     /** The default response status for invalid requests. */
     public static final int DEFAULT_INVALID_STATUS = 400;
@@ -49,10 +53,13 @@ public record MethodSettings(
                     DEFAULT_INVALID_STATUS,
                     RemoteSettings.NONE,
                     false,
-                    "");
+                    "",
+                    "",
+                    List.of());
 
     public MethodSettings {
         tags = List.copyOf(tags);
+        httpRules = List.copyOf(httpRules);
         security = List.copyOf(security);
     }
 }

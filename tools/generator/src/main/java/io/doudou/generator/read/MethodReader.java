@@ -133,7 +133,20 @@ final class MethodReader {
                 invalidStatus(method, service),
                 RemoteSettingsReader.read(annotations, method),
                 PublicMethods.isPublic(annotations, method, service),
-                toolName(method));
+                toolName(method),
+                rpcName(method, here),
+                annotations
+                        .find(method, PACKAGE + "HttpRules")
+                        .map(each -> Annotations.texts(annotations.value(each, "value")))
+                        .orElse(List.of()));
+    }
+
+    private String rpcName(ExecutableElement method, Site here) {
+        var name = context.annotations().text(method, PACKAGE + "RpcName");
+        if (name.isPresent() && !name.get().matches("[\\w.]*\\w/\\w+")) {
+            context.reportError(here, "@RpcName needs a name such as hotel.v1.Rooms/import");
+        }
+        return name.orElse("");
     }
 
     private String toolName(ExecutableElement method) {

@@ -32,6 +32,13 @@ final class QueryRecord {
         if (!(use.value().type() instanceof Type.RecordRef reference)) {
             return List.of();
         }
+        if (declarations.components(reference).isEmpty()) {
+            problems.add(
+                    site,
+                    reference.name()
+                            + " has no components to send as query parameters: remove it, or serve"
+                            + " the method with @Post");
+        }
         var parameters = new ArrayList<Parameter>();
         var path = new ArrayList<>(outer);
         path.add(reference);

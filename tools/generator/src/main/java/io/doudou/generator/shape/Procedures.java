@@ -37,6 +37,10 @@ public final class Procedures {
 
     /** Interface and method: {@code Greeter.Hello}. */
     public static String endpoint(Service service, Method method) {
+        var given = method.settings().rpcName();
+        if (!given.isEmpty()) {
+            return given.substring(given.lastIndexOf('.') + 1).replace('/', '.');
+        }
         return service.javaName().simpleName() + "." + capitalised(method.name());
     }
 

@@ -86,7 +86,7 @@ final class RoutesWriter {
     private TypeSpec piece(ClassName name, List<Method> methods) {
         var handlers = methods.stream().map(this::handler).toList();
         var routes = CodeBlock.builder().add("return all");
-        methods.forEach(method -> routes.add(".route($L)", route(method, "this")));
+        methods.forEach(method -> routes.add(addition(method, "this")));
         return TypeSpec.classBuilder(name)
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
                 .addField(contract, "service", Modifier.PRIVATE, Modifier.FINAL)
@@ -112,7 +112,7 @@ final class RoutesWriter {
 
     private MethodSpec routes() {
         var routes = CodeBlock.builder().add("return $L", begin());
-        service.methods().forEach(method -> routes.add(".route($L)", route(method, "routes")));
+        service.methods().forEach(method -> routes.add(addition(method, "routes")));
         if (MessageKeys.areUsedIn(service)) {
             routes.add(".translated()");
         }
@@ -142,6 +142,16 @@ final class RoutesWriter {
                 .version()
                 .ifPresent(each -> all.add(".version($S, $S)", each.header(), each.value()));
         return all.build();
+    }
+
+    private CodeBlock addition(Method method, String handlers) {
+        var rules = method.settings().httpRules();
+        return rules.isEmpty()
+                ? CodeBlock.of(".route($L)", route(method, handlers))
+                : CodeBlock.of(
+                        ".routeWithRules($L, $L)",
+                        route(method, handlers),
+                        JavaTypes.literals(rules.stream()));
     }
 
     /**

@@ -133,6 +133,12 @@ final class ShapesWriter {
 
     /** The protobuf package. A service from a {@code .proto} file has it as its name. */
     private String packageName() {
+        for (var method : service.methods()) {
+            var given = method.settings().rpcName();
+            if (!given.isEmpty()) {
+                return given.substring(0, Math.max(0, given.lastIndexOf('.')));
+            }
+        }
         return shapes.isFromProto() ? service.name() : service.javaName().packageName();
     }
 
