@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -99,7 +100,11 @@ class IssuerConnectionTest {
     void aFetchIsRepeatedAfterA408() throws Exception {
         issuer.timesOut = true;
 
-        assertThat(who(Map.of("GDD_LOGIN_ISSUER", issuer.url()))).isEqualTo("ada []");
+        var keys =
+                IssuerConnection.of(Services.settings(issuer.url()))
+                        .get(issuer.url() + "/keys", Optional.empty());
+
+        assertThat(keys).containsKey("keys");
     }
 
     @Test
