@@ -82,6 +82,7 @@ module io.doudou.core {
     exports io.doudou.transport.relay to
             io.doudou.nats,
             io.doudou.rabbitmq;
+    exports io.doudou.wellknown;
 
     requires com.fasterxml.jackson.core;
     requires static transitive java.net.http;

@@ -1,6 +1,7 @@
 package io.doudou.codec;
 
 import io.doudou.api.Api;
+import io.doudou.wellknown.Value;
 
 import org.jspecify.annotations.Nullable;
 
@@ -188,6 +189,7 @@ public abstract class JsonWriter {
             case BigInteger number -> value(number);
             case BigDecimal number -> value(number);
             case Double number -> value(number.doubleValue());
+            case Value known -> StructCodec.writeContent(this, known);
             case Map<?, ?> members -> {
                 beginObject();
                 members.forEach(this::member);

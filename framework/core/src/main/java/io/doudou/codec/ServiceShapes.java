@@ -77,6 +77,10 @@ public final class ServiceShapes {
         return Optional.ofNullable(procedures.get(name));
     }
 
+    Optional<MessageShape> find(String name) {
+        return Optional.ofNullable(messages.get(name));
+    }
+
     /** The message of a topic; empty when there is none of that name. */
     public Optional<MessageShape> topic(String name) {
         return Optional.ofNullable(topics.get(name));
@@ -250,7 +254,11 @@ public final class ServiceShapes {
         /** Returns the descriptors. */
         public ServiceShapes build() {
             end();
-            return new ServiceShapes(this);
+            var shapes = new ServiceShapes(this);
+            // An Any looks up the types that it holds there.
+            shapes.find(WellKnownShapes.ANY)
+                    .ifPresent(any -> any.derived(ServiceShapes.class, _ -> shapes));
+            return shapes;
         }
 
         private Builder begin(String name, Form form, String discriminator) {

@@ -2,6 +2,7 @@ package io.doudou.bson;
 
 import io.doudou.codec.Codec;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.WellKnownShapes;
 
 import java.util.List;
 
@@ -37,7 +38,7 @@ record Bson(String name, List<String> contentTypes, boolean isForGo) implements 
     /** Whether a message is a document by itself. */
     static boolean isDocument(MessageShape shape) {
         return switch (shape.form()) {
-            case RECORD, CHOICE, ONEOF -> true;
+            case RECORD, CHOICE, ONEOF -> !WellKnownShapes.isValue(shape);
             case VALUE, TIMESTAMP, DURATION -> false;
         };
     }

@@ -6,6 +6,8 @@ import io.doudou.codec.FieldShape;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.WellKnownShapes;
+import io.doudou.codec.WellKnownShapes.Alternative;
 import io.doudou.codec.binary.LostFields;
 import io.doudou.fault.Malformed;
 
@@ -80,6 +82,14 @@ final class DocumentReader {
     }
 
     private void message(MessageShape shape) {
+        if (WellKnownShapes.isValue(shape)) {
+            switch (type()) {
+                case DOCUMENT -> one(Alternative.STRUCT.in(shape));
+                case ARRAY -> one(Alternative.LIST.in(shape));
+                default -> anyValue(FieldKind.STRING);
+            }
+            return;
+        }
         switch (shape.form()) {
             case RECORD -> document(shape, "", null);
             case CHOICE -> {

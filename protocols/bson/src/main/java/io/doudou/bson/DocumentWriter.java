@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonToken;
 
 import io.doudou.codec.FieldShape;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.WellKnownShapes;
+import io.doudou.codec.WellKnownShapes.Alternative;
 import io.doudou.codec.binary.LostFields;
 
 import org.bson.BsonBinary;
@@ -58,6 +60,10 @@ final class DocumentWriter {
     }
 
     private void message(MessageShape shape) throws IOException {
+        if (WellKnownShapes.isValue(shape)) {
+            field(alternative().in(shape));
+            return;
+        }
         switch (shape.form()) {
             case RECORD -> {
                 expect(JsonToken.START_OBJECT);
@@ -77,6 +83,17 @@ final class DocumentWriter {
             case VALUE -> field(shape.fields().getFirst());
             case TIMESTAMP, DURATION -> out.writeString(text());
         }
+    }
+
+    private Alternative alternative() {
+        return switch (in.currentToken()) {
+            case START_OBJECT -> Alternative.STRUCT;
+            case START_ARRAY -> Alternative.LIST;
+            case VALUE_STRING -> Alternative.STRING;
+            case VALUE_TRUE, VALUE_FALSE -> Alternative.BOOLEAN;
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> Alternative.NUMBER;
+            case null, default -> Alternative.NULL;
+        };
     }
 
     /** Begins a document with the discriminator, which this framework writes first. */

@@ -6,6 +6,7 @@ import io.doudou.codec.FieldShape;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.MessageShape.Form;
 import io.doudou.codec.ServiceShapes;
+import io.doudou.codec.WellKnownShapes;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -65,7 +66,7 @@ final class DescriptorWriter {
     byte[] file(String name, List<ServiceFile> services) {
         var file = new ProtoFields().text(1, name).text(2, packageName);
         shapes.wellKnown().stream()
-                .map(WellKnownFiles::fileOf)
+                .map(WellKnownShapes::fileOf)
                 .distinct()
                 .sorted()
                 .forEach(each -> file.text(3, each));
@@ -245,6 +246,9 @@ final class DescriptorWriter {
     private String typeName(FieldShape field) {
         if (field.kind() == FieldKind.MESSAGE) {
             return qualifiedName(field.message());
+        }
+        if (WellKnownShapes.isNull(field)) {
+            return "." + WellKnownShapes.NULL_VALUE;
         }
         return field.kind() == FieldKind.ENUM ? scope + shapes.name(field.enumeration()) : "";
     }

@@ -1,6 +1,7 @@
 package io.doudou.protobuf;
 
 import io.doudou.codec.ServiceShapes;
+import io.doudou.codec.WellKnownShapes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -61,7 +62,7 @@ public final class Descriptors {
         var wellKnown = WellKnownFiles.of(shapes.wellKnown());
         files.putAll(wellKnown);
         for (var name : shapes.wellKnown()) {
-            symbols.put(name, wellKnown.get(WellKnownFiles.fileOf(name)));
+            symbols.put(name, wellKnown.get(WellKnownShapes.fileOf(name)));
         }
     }
 

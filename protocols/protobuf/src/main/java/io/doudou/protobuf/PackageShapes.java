@@ -5,6 +5,7 @@ import io.doudou.codec.FieldKind;
 import io.doudou.codec.FieldShape;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.ServiceShapes;
+import io.doudou.codec.WellKnownShapes;
 
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +34,11 @@ final class PackageShapes {
     /** Adds the types of a service. */
     void add(String service, ServiceShapes shapes) {
         for (var each : shapes.enums()) {
-            add(service, each.name(), each, enums, other -> isEquivalent(each, other));
+            if (each.name().equals(WellKnownShapes.NULL_VALUE)) {
+                wellKnown.add(each.name());
+            } else {
+                add(service, each.name(), each, enums, other -> isEquivalent(each, other));
+            }
         }
         for (var each : shapes.messages()) {
             if (isWellKnown(each)) {

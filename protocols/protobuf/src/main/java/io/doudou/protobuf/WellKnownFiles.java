@@ -3,6 +3,7 @@ package io.doudou.protobuf;
 import io.doudou.codec.Cardinality;
 import io.doudou.codec.FieldKind;
 import io.doudou.codec.ServiceShapes;
+import io.doudou.codec.WellKnownShapes;
 
 import java.util.Collection;
 import java.util.Map;
@@ -16,36 +17,13 @@ final class WellKnownFiles {
 
     private static final String FOLDER = "google/protobuf/";
 
-    /** The wrapper messages, each with the type of its value. */
-    private static final Map<String, FieldKind> WRAPPERS =
-            Map.of(
-                    "DoubleValue", FieldKind.DOUBLE,
-                    "FloatValue", FieldKind.FLOAT,
-                    "Int64Value", FieldKind.INT64,
-                    "UInt64Value", FieldKind.UINT64,
-                    "Int32Value", FieldKind.INT32,
-                    "UInt32Value", FieldKind.UINT32,
-                    "BoolValue", FieldKind.BOOL,
-                    "StringValue", FieldKind.STRING,
-                    "BytesValue", FieldKind.BYTES);
-
     private WellKnownFiles() {}
-
-    /** The file that declares a message, given its full name. */
-    static String fileOf(String message) {
-        return switch (message) {
-            case "google.protobuf.Timestamp" -> FOLDER + "timestamp.proto";
-            case "google.protobuf.Duration" -> FOLDER + "duration.proto";
-            case "google.protobuf.Empty" -> FOLDER + "empty.proto";
-            case "google.protobuf.FieldMask" -> FOLDER + "field_mask.proto";
-            default -> FOLDER + "wrappers.proto";
-        };
-    }
 
     /** The descriptors of the files that declare these messages, by file name. */
     static Map<String, byte[]> of(Collection<String> messages) {
         var files = new TreeMap<String, byte[]>();
-        messages.forEach(each -> files.computeIfAbsent(fileOf(each), WellKnownFiles::file));
+        messages.forEach(
+                each -> files.computeIfAbsent(WellKnownShapes.fileOf(each), WellKnownFiles::file));
         return files;
     }
 
@@ -57,11 +35,30 @@ final class WellKnownFiles {
             case FOLDER + "empty.proto" -> shapes.record("Empty");
             case FOLDER + "field_mask.proto" ->
                     shapes.record("FieldMask").field("paths", Cardinality.MANY, FieldKind.STRING);
+            case FOLDER + "any.proto" ->
+                    shapes.record("Any", "ONE STRING typeUrl", "ONE BYTES value");
+            case FOLDER + "struct.proto" -> struct(shapes);
             default ->
-                    WRAPPERS.forEach(
-                            (type, kind) ->
-                                    shapes.record(type).field("value", Cardinality.ONE, kind));
+                    WellKnownShapes.wrappers()
+                            .forEach(
+                                    (type, kind) ->
+                                            shapes.record(type)
+                                                    .field("value", Cardinality.ONE, kind));
         }
         return DescriptorWriter.file(name, shapes.build());
+    }
+
+    private static void struct(ServiceShapes.Builder shapes) {
+        shapes.constants("NullValue", "NULL_VALUE")
+                .record("Struct", "MAP *Value fields")
+                .record("ListValue", "MANY *Value values")
+                .record("Value", "OPTIONAL *Value.Kind kind")
+                .oneof("Value.Kind", "type")
+                .field("nullValue", Cardinality.OPTIONAL, "NullValue")
+                .field("numberValue", Cardinality.OPTIONAL, FieldKind.DOUBLE)
+                .field("stringValue", Cardinality.OPTIONAL, FieldKind.STRING)
+                .field("boolValue", Cardinality.OPTIONAL, FieldKind.BOOL)
+                .field("structValue", Cardinality.OPTIONAL, "Struct")
+                .field("listValue", Cardinality.OPTIONAL, "ListValue");
     }
 }

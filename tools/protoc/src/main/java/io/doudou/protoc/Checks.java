@@ -98,22 +98,8 @@ final class Checks {
         }
         var message = values.getMessageType();
         if (Types.isWellKnown(message) && Types.ofWellKnown(message).isEmpty()) {
-            report(
-                    field,
-                    message.getFullName() + " is not supported: write " + alternative(message));
+            report(field, message.getFullName() + " is not supported: write a message of your own");
         }
-        if (Types.isFieldMask(message) && field.isRepeated()) {
-            report(field, "several masks are not supported: write a message around each");
-        }
-    }
-
-    private static String alternative(Descriptor wellKnown) {
-        return switch (wellKnown.getName()) {
-            case "Any" -> "a oneof of the messages that it may be";
-            case "Struct", "Value", "ListValue" -> "the message that it is, or a string of JSON";
-            case "Empty" -> "a message of your own without fields";
-            default -> "a message of your own";
-        };
     }
 
     private void check(ServiceDescriptor service) {
@@ -128,11 +114,10 @@ final class Checks {
 
     private void checkMessage(
             MethodDescriptor method, Descriptor message, boolean isStream, String verb) {
-        boolean isNothing = Types.isEmpty(message) && !isStream;
-        if (Types.isWellKnown(message) && !isNothing) {
+        if (Types.isWellKnown(message) && Types.ofWellKnown(message).isEmpty()) {
             report(
                     method,
-                    "%s %s%s: write a message of your own around it"
+                    "%s %s%s: write a message of your own"
                             .formatted(
                                     verb, isStream ? "a stream of " : "", message.getFullName()));
         }

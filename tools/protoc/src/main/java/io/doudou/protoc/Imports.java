@@ -72,6 +72,9 @@ final class Imports {
 
     /** The name of a message or enum of a {@code .proto} file. */
     String of(GenericDescriptor type) {
+        if (type.getFullName().equals("google.protobuf.NullValue")) {
+            return of("io.doudou.wellknown.NullValue");
+        }
         var from = Names.packageOf(type.getFile());
         var name = Names.relativeName(type);
         int dot = name.indexOf('.');

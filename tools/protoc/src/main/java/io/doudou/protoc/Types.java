@@ -13,11 +13,19 @@ final class Types {
     private static final String WELL_KNOWN = "google.protobuf.";
     private static final String FIELD_MASK = "google.protobuf.FieldMask";
 
+    /** The package for the types that the JDK has no counterpart for. */
+    private static final String OWN = "io.doudou.wellknown.";
+
     /** The Java types of protobuf's well-known types. */
     private static final Map<String, String> OF_WELL_KNOWN =
             Map.ofEntries(
                     Map.entry("google.protobuf.Timestamp", "java.time.Instant"),
                     Map.entry("google.protobuf.Duration", "java.time.Duration"),
+                    Map.entry("google.protobuf.Any", OWN + "Any"),
+                    Map.entry("google.protobuf.Empty", OWN + "Empty"),
+                    Map.entry("google.protobuf.Struct", OWN + "Struct"),
+                    Map.entry("google.protobuf.Value", OWN + "Value"),
+                    Map.entry("google.protobuf.ListValue", OWN + "ListValue"),
                     Map.entry(FIELD_MASK, "java.util.List"),
                     Map.entry("google.protobuf.DoubleValue", "java.lang.Double"),
                     Map.entry("google.protobuf.FloatValue", "java.lang.Float"),
@@ -49,6 +57,11 @@ final class Types {
     /** The Java type of a well-known type; empty if it has none. */
     static Optional<String> ofWellKnown(Descriptor message) {
         return Optional.ofNullable(OF_WELL_KNOWN.get(message.getFullName()));
+    }
+
+    /** Whether a type of the JDK stands for the message, so that an annotation must name it. */
+    static boolean isOfJdk(Descriptor message) {
+        return ofWellKnown(message).filter(type -> !type.startsWith(OWN)).isPresent();
     }
 
     /** Whether a singular field tracks presence, so that an absent value differs from zero. */
@@ -120,9 +133,7 @@ final class Types {
             case UINT32, UINT64, SINT32, SINT64, FIXED32, FIXED64, SFIXED32, SFIXED64 ->
                     values.getType().name().toLowerCase(Locale.ROOT);
             case MESSAGE ->
-                    isWellKnown(values.getMessageType())
-                            ? values.getMessageType().getFullName()
-                            : "";
+                    isOfJdk(values.getMessageType()) ? values.getMessageType().getFullName() : "";
             default -> "";
         };
     }
@@ -132,8 +143,7 @@ final class Types {
         boolean isOneText =
                 switch (field.getType()) {
                     case MESSAGE ->
-                            ofWellKnown(field.getMessageType()).isPresent()
-                                    && !isFieldMask(field.getMessageType());
+                            isOfJdk(field.getMessageType()) && !isFieldMask(field.getMessageType());
                     case GROUP -> false;
                     default -> true;
                 };

@@ -242,6 +242,13 @@ final class Writer {
             parameters.addAll(request(method));
         }
         text.doc(comments.comment(method), docs);
+        if (Types.isOfJdk(method.getOutputType())) {
+            text.line(
+                    "@%s(\"%s\")"
+                            .formatted(
+                                    imports.of(SERVICE + "ResultOnWire"),
+                                    method.getOutputType().getFullName()));
+        }
         if (method.getOptions().getDeprecated()) {
             text.line("@" + imports.of("java.lang.Deprecated"));
         }
@@ -273,20 +280,31 @@ final class Writer {
     }
 
     private List<String> request(MethodDescriptor method) {
-        if (Types.isEmpty(method.getInputType())) {
+        if (Types.isEmpty(method.getInputType()) && !method.isClientStreaming()) {
             return List.of();
         }
-        var message = imports.of(method.getInputType());
-        return List.of(
-                method.isClientStreaming() ? stream(message) + " requests" : message + " request");
+        var type = method.getInputType();
+        var stated = Types.isOfJdk(type) ? onWire(0, type.getFullName()) : "";
+        if (method.isClientStreaming()) {
+            return List.of(stated + stream(whole(type)) + " requests");
+        }
+        var body = stated.isEmpty() ? "" : "@" + imports.of(SERVICE + "Body") + " ";
+        return List.of(body + stated + whole(type) + " request");
     }
 
     private String result(MethodDescriptor method) {
-        if (Types.isEmpty(method.getOutputType())) {
+        if (Types.isEmpty(method.getOutputType()) && !method.isServerStreaming()) {
             return "void";
         }
-        var message = imports.of(method.getOutputType());
+        var message = whole(method.getOutputType());
         return method.isServerStreaming() ? stream(message) : message;
+    }
+
+    /** The type of a request or a response. */
+    private String whole(Descriptor message) {
+        return Types.isFieldMask(message)
+                ? generic("java.util.List", imports.of("java.lang.String"))
+                : Types.ofWellKnown(message).map(imports::of).orElseGet(() -> imports.of(message));
     }
 
     private String stream(String message) {

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.DynamicMessage;
 
+import java.util.List;
 import java.util.Random;
 
 /** Messages of Google's library with random values that JSON can represent. */
@@ -14,6 +15,9 @@ final class RandomMessages {
 
     private final Random random;
 
+    /** The types that an Any may hold. */
+    private List<Descriptor> packable = List.of();
+
     private RandomMessages(Random random) {
         this.random = random;
     }
@@ -22,8 +26,17 @@ final class RandomMessages {
         return new RandomMessages(random).message(descriptor, 0);
     }
 
+    static DynamicMessage packing(List<Descriptor> packable, Descriptor descriptor, Random random) {
+        var messages = new RandomMessages(random);
+        messages.packable = packable;
+        return messages.message(descriptor, 0);
+    }
+
     private DynamicMessage message(Descriptor descriptor, int depth) {
         var message = DynamicMessage.newBuilder(descriptor);
+        if (descriptor.getFullName().matches("google.protobuf.(Any|Value|FieldMask)")) {
+            return restricted(message, depth).build();
+        }
         if (descriptor.getFullName().matches("google.protobuf.(Timestamp|Duration)")) {
             long seconds = random.nextInt();
             int nanos = random.nextInt(3) == 0 ? 0 : random.nextInt(1_000_000_000);
@@ -40,6 +53,32 @@ final class RandomMessages {
             }
         }
         return message.build();
+    }
+
+    /** Fills a message that has JSON only for some values of its fields. */
+    private DynamicMessage.Builder restricted(DynamicMessage.Builder message, int depth) {
+        var fields = message.getDescriptorForType().getFields();
+        switch (message.getDescriptorForType().getName()) {
+            case "Value" ->
+                    add(
+                            message,
+                            fields.get(random.nextInt(fields.size())),
+                            depth - random.nextInt(2));
+            case "FieldMask" ->
+                    message.setField(
+                            fields.getFirst(),
+                            List.of("a.display_name", "b").subList(0, random.nextInt(3)));
+            default -> {
+                var packed = packable.get(random.nextInt(packable.size()));
+                message.setField(fields.getFirst(), "type.googleapis.com/" + packed.getFullName());
+                message.setField(
+                        fields.getLast(),
+                        depth > DEPTH_MAX + 1 && packed.getName().equals("Any")
+                                ? ByteString.EMPTY
+                                : message(packed, depth + 1).toByteString());
+            }
+        }
+        return message;
     }
 
     /** A field of a oneof takes the place of the one that was set before. */

@@ -1,6 +1,7 @@
 package io.doudou.protoc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -8,7 +9,9 @@ import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.util.JsonFormat;
+import com.google.protobuf.util.Values;
 
+import io.doudou.app.Application;
 import io.doudou.codec.Codec;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonWriter;
@@ -16,16 +19,30 @@ import io.doudou.codec.MessageShape;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.codec.binary.Encodings;
 import io.doudou.fault.Problems;
+import io.doudou.http.Routes;
+import io.doudou.http.ServiceClient;
+import io.doudou.stream.Source;
+import io.doudou.wellknown.Any;
 
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import java.lang.reflect.Proxy;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 
 /** Map keys and well-known types have the bytes and the JSON of Google's library. */
@@ -43,27 +60,169 @@ class WellKnownTypesTest {
     @TempDir private static Path output;
     private static ClassLoader classes;
     private static FileDescriptor file;
+    @AutoClose private static Application server;
+    @AutoClose private static Application caller;
     private static JsonFormat.TypeRegistry types;
 
     @BeforeAll
     static void compile() throws Exception {
-        classes = Compiled.of(KNOWN, output, FILES);
+        classes = Compiled.of(KNOWN, output, FILES, "defaults=0.3.0");
         file =
                 Generation.link(Protoc.descriptors(KNOWN, output, FILES).getFileList())
                         .get("known.proto");
         types = JsonFormat.TypeRegistry.newBuilder().add(file.getMessageTypes()).build();
+        var contract = classes.loadClass("known.Echo");
+        var echo =
+                Proxy.newProxyInstance(
+                        classes, new Class<?>[] {contract}, (_, _, arguments) -> arguments[0]);
+        server = Reflected.application(Map.of());
+        server.serve(
+                        (Routes)
+                                classes.loadClass("known.EchoRoutes")
+                                        .getMethod("of", contract)
+                                        .invoke(null, echo))
+                .start();
+        caller =
+                Reflected.application(
+                        Map.of(
+                                "KNOWN",
+                                server.address().replaceFirst("http", "grpc"),
+                                "PLAIN",
+                                server.address()));
     }
 
     @ParameterizedTest
-    @CsvSource({"OfKeys, KEYS"})
+    @CsvSource({
+        "OfKeys, KEYS",
+        "OfFields, FIELDS",
+        "OfLists, LISTS",
+        "OfMaps, MAPS",
+        "OfCases, CASES",
+        "GetAny, ANY",
+        "GetStruct, STRUCT",
+        "GetValue, VALUE",
+        "GetListValue, LIST_VALUE",
+        "GetFieldMask, LIST_OF_STRING",
+        "GetTimestamp, INSTANT",
+        "GetDuration, DURATION",
+        "GetDoubleValue, DOUBLE",
+        "GetFloatValue, FLOAT",
+        "GetInt64Value, LONG",
+        "GetUInt64Value, LONG",
+        "GetInt32Value, INTEGER",
+        "GetUInt32Value, LONG",
+        "GetBoolValue, BOOLEAN",
+        "GetStringValue, STRING",
+        "GetBytesValue, BYTES",
+        "StreamAny, ANY",
+        "StreamStruct, STRUCT",
+        "StreamValue, VALUE",
+        "StreamFieldMask, LIST_OF_STRING",
+        "StreamEmpty, EMPTY",
+        "StreamBytesValue, BYTES",
+        "StreamStringValue, STRING"
+    })
     void bytesAndJsonAreThoseOfGooglesLibrary(String method, String constant) throws Exception {
         var random = new Random(SEED);
+        var packable =
+                file.findServiceByName("Echo").getMethods().stream()
+                        .map(MethodDescriptor::getInputType)
+                        .toList();
+        var shape = shape(method);
+        var codec = codec(constant);
         for (int i = 0; i < ROUNDS; i++) {
-            compare(
-                    RandomMessages.of(method(method).getInputType(), random),
-                    shape(method),
-                    codec(constant));
+            var theirs = RandomMessages.packing(packable, method(method).getInputType(), random);
+            compare(theirs, shape, codec);
+            var echoed =
+                    call(
+                            i % 2 == 0 ? "known" : "plain",
+                            method,
+                            read(BINARY, shape, codec, theirs.toByteArray()));
+            assertThat(BINARY.write(shape, codec, echoed))
+                    .as(REPLAY)
+                    .isEqualTo(theirs.toByteArray());
         }
+    }
+
+    private static Object call(String target, String method, Object value) throws Exception {
+        var client =
+                classes.loadClass("known.EchoClient")
+                        .getMethod("of", ServiceClient.class)
+                        .invoke(null, caller.client(target));
+        var called =
+                Arrays.stream(client.getClass().getMethods())
+                        .filter(each -> each.getName().equalsIgnoreCase(method))
+                        .findFirst()
+                        .orElseThrow();
+        if (!method(method).isClientStreaming()) {
+            return called.invoke(client, value);
+        }
+        try (var responses = (Source<?>) called.invoke(client, Source.of(List.of(value)))) {
+            var all = new ArrayList<Object>();
+            responses.forEach(all::add);
+            assertThat(all).hasSize(1);
+            return all.getFirst();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {9, 100, 5_000})
+    void anAnyWithinTooManyOthersIsRefusedInJsonAndNotOpenedInBinary(int depth) throws Exception {
+        var shape = shape("GetAny");
+        var codec = codec("ANY");
+        var url = "/google.protobuf.Any";
+        var nested = new Any("", new byte[0]);
+        for (int i = 0; i < depth; i++) {
+            nested = new Any(url, BINARY.write(shape, codec, nested));
+        }
+        var any = nested;
+        var json =
+                ("{\"@type\":\"" + url + "\",\"value\":").repeat(depth) + "{}" + "}".repeat(depth);
+
+        assertThat(call("known", "GetAny", any)).isEqualTo(any);
+        assertThatThrownBy(() -> JSON.write(shape, codec, any))
+                .hasMessageContaining("nested deeper than 8");
+        assertThat(refusal(json, "application/protobuf+json")).contains("deep");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    protobuf+json | {"@type":"/other.Keys"}                     | does not know the type /other.Keys
+                    protobuf+json | {"byBool":7,"@type":"/known.Keys"}          | no valid Keys
+                    protobuf+json | {"@type":"/known.Keys","@type":"/known.Maps"} | two types
+                    protobuf+json | {"byBool":{}}                               | byBool
+                    json          | {"@type":"/known.Keys"}                     | @type
+                    """)
+    void anAnyThatCannotBePackedIsRefused(String type, String json, String problem)
+            throws Exception {
+        assertThat(refusal(json, "application/" + type)).contains(problem);
+    }
+
+    private static String refusal(String any, String type) throws Exception {
+        var request =
+                HttpRequest.newBuilder(URI.create(server.address() + "/echo/getany"))
+                        .header("Content-Type", type)
+                        .POST(HttpRequest.BodyPublishers.ofString(any));
+        try (var http = HttpClient.newHttpClient()) {
+            var response = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+            assertThat(response.statusCode()).isEqualTo(400);
+            return response.body();
+        }
+    }
+
+    @Test
+    void aValueThatIsNestedTooDeeplyIsRefused() throws Exception {
+        var value = Values.ofNull();
+        for (int i = 0; i < 200; i++) {
+            value = Values.of(List.of(value));
+        }
+        var bytes = value.toByteArray();
+
+        assertThatThrownBy(() -> read(BINARY, shape("GetValue"), codec("VALUE"), bytes))
+                .hasMessageContaining("nested deeper");
     }
 
     private static void compare(DynamicMessage theirs, MessageShape shape, JsonCodec<Object> codec)
@@ -76,7 +235,7 @@ class WellKnownTypesTest {
                 .usingTypeRegistry(types)
                 .merge(new String(JSON.write(shape, codec, value), UTF_8), parsed);
 
-        assertThat(parsed.build()).as(REPLAY).isEqualTo(theirs);
+        assertThat(parsed.build().toByteArray()).as(REPLAY).isEqualTo(bytes);
         assertThat(BINARY.write(shape, codec, value)).as(REPLAY).isEqualTo(bytes);
         assertThat(BINARY.fromJson(shape, JsonWriter.write(codec, value)))
                 .as(REPLAY)
@@ -93,10 +252,21 @@ class WellKnownTypesTest {
 
     @Test
     void reflectionDescribesTheFile() throws Exception {
-        var reflected = Reflected.files(classes, List.of("known.Echo"), "known.proto");
+        var reflected =
+                Reflected.files(
+                        classes,
+                        List.of("known.Echo"),
+                        "known.proto",
+                        "google/protobuf/any.proto",
+                        "google/protobuf/struct.proto");
 
         assertThat(Reflected.lines(reflected))
-                .containsExactlyInAnyOrderElementsOf(Reflected.lines(List.of(file.toProto())));
+                .containsExactlyInAnyOrderElementsOf(
+                        Reflected.lines(
+                                List.of(
+                                        file.toProto(),
+                                        types.find("google.protobuf.Any").getFile().toProto(),
+                                        types.find("google.protobuf.Struct").getFile().toProto())));
     }
 
     private static Object read(

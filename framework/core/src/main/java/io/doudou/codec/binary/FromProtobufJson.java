@@ -8,6 +8,8 @@ import io.doudou.codec.FieldKind;
 import io.doudou.codec.FieldShape;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.Scalar;
+import io.doudou.codec.WellKnownShapes;
 import io.doudou.fault.Malformed;
 
 import org.jspecify.annotations.Nullable;
@@ -16,8 +18,11 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -48,11 +53,16 @@ final class FromProtobufJson {
 
     private final JsonParser in;
     private final JsonWriter out;
-    private final int jsonBytesMax;
+
     private final OmittedValue omitted;
 
     /** Whether the writer follows the mapping, and so never leaves out a wrapper. */
     private final boolean isExact;
+
+    /** Shrinks by the JSON of each message in an {@code Any}. */
+    private int jsonBytesMax;
+
+    private int anyDepth;
 
     private FromProtobufJson(
             JsonParser in,
@@ -93,6 +103,10 @@ final class FromProtobufJson {
     }
 
     private void message(MessageShape shape) throws IOException {
+        if (WellKnownShapes.isJson(shape)) {
+            copy();
+            return;
+        }
         if (in.currentToken() == JsonToken.START_OBJECT) {
             object(shape, in.nextFieldName());
             return;
@@ -118,7 +132,95 @@ final class FromProtobufJson {
         }
     }
 
+    /** Converts an {@code Any}, whose type may come after the members of its message. */
+    private void any(MessageShape any, @Nullable String first) throws IOException {
+        var urls = new ArrayList<String>();
+        var others = converted(in, each -> each.withoutType(first, urls));
+        if (urls.size() > 1) {
+            throw new Malformed("the message has an Any with two types");
+        }
+        out.beginObject();
+        if (urls.isEmpty()) {
+            JsonInput.read(
+                    others, parser -> within(parser, out).members(any, parser.nextFieldName()));
+        } else {
+            out.name(AnyJson.TYPE_URL);
+            out.value(urls.getFirst());
+            out.name(AnyJson.VALUE);
+            out.scalar(
+                    Scalar.BYTES,
+                    pack(AnyJson.packed(any, urls.getFirst(), anyDepth, Malformed::new), others));
+        }
+        out.endObject();
+    }
+
+    private void withoutType(@Nullable String first, List<String> urls) throws IOException {
+        out.beginObject();
+        for (var name = first; name != null; name = in.nextFieldName()) {
+            if (in.nextToken() == JsonToken.VALUE_STRING
+                    && name.equals(AnyJson.TYPE)
+                    && urls.size() < 2) {
+                urls.add(in.getText());
+            } else {
+                out.name(name);
+                copy();
+            }
+        }
+        out.endObject();
+    }
+
+    private byte[] pack(MessageShape shape, byte[] members) {
+        try {
+            var json = new byte[1][];
+            JsonInput.read(
+                    members,
+                    parser -> {
+                        if (AnyJson.isWrapped(shape)) {
+                            JsonInput.toValue(parser);
+                        }
+                        json[0] = converted(parser, each -> each.message(shape));
+                    });
+            jsonBytesMax -= json[0].length;
+            return new ProtobufWriter().message(shape, json[0]);
+        } catch (IllegalArgumentException | DateTimeException wrong) {
+            throw new Malformed(
+                    "the message has an Any that is no valid " + shape + ": " + wrong.getMessage(),
+                    wrong);
+        }
+    }
+
+    /** A part of the conversion. */
+    private interface Step {
+        void run(FromProtobufJson converter) throws IOException;
+    }
+
+    /** The output of a step as a document of its own. */
+    private byte[] converted(JsonParser parser, Step step) {
+        return JsonWriter.write(
+                (writer, from) -> {
+                    var inner = within(from, writer);
+                    try {
+                        step.run(inner);
+                    } catch (IOException broken) {
+                        throw new IllegalArgumentException(
+                                "no JSON: " + broken.getMessage(), broken);
+                    }
+                    jsonBytesMax = inner.jsonBytesMax;
+                },
+                parser);
+    }
+
+    private FromProtobufJson within(JsonParser parser, JsonWriter writer) {
+        var inner = new FromProtobufJson(parser, writer, jsonBytesMax, omitted, isExact);
+        inner.anyDepth = anyDepth + 1;
+        return inner;
+    }
+
     private void record(MessageShape shape, @Nullable String first) throws IOException {
+        if (AnyJson.isAny(shape)) {
+            any(shape, first);
+            return;
+        }
         out.beginObject();
         members(shape, first);
         out.endObject();
@@ -137,7 +239,9 @@ final class FromProtobufJson {
             } else if (member.chosen() == null) {
                 member(shape.fields().get(member.index()));
                 seen[member.index()] = true;
-            } else if (in.currentToken() != JsonToken.VALUE_NULL) {
+            } else if (in.currentToken() != JsonToken.VALUE_NULL
+                    || WellKnownShapes.isOneValue(member.chosen())
+                    || WellKnownShapes.isNull(member.chosen())) {
                 var oneof = shape.fields().get(member.index());
                 out.name(oneof.name());
                 chosen(oneof.message(), member.chosen());
@@ -157,8 +261,9 @@ final class FromProtobufJson {
         out.name(field.name());
         boolean hasElements =
                 field.isRepeated() || field.isMap() || field.kind() == FieldKind.BYTES;
-        if (hasElements && in.currentToken() == JsonToken.VALUE_NULL) {
-            // The reader takes it as empty, unless the component is @NotNull.
+        if ((hasElements || field.kind() == FieldKind.MESSAGE)
+                && in.currentToken() == JsonToken.VALUE_NULL) {
+            // The reader takes it as absent or empty, unless the component is @NotNull.
             out.nullValue();
         } else {
             valueOrZero(field);
@@ -226,6 +331,7 @@ final class FromProtobufJson {
         }
         switch (in.currentToken()) {
             case VALUE_STRING -> text(field, in.getText());
+            case VALUE_NULL -> out.any(WellKnownShapes.isNull(field) ? "NULL_VALUE" : null);
             case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> number(field, in.getText());
             case null, default -> copy();
         }

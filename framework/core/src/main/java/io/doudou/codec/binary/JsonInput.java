@@ -10,6 +10,7 @@ import com.fasterxml.jackson.core.util.JsonRecyclerPools;
 import io.doudou.codec.FieldShape;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.WellKnownShapes.Alternative;
 
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -90,6 +91,18 @@ final class JsonInput {
                         + shape.discriminator()
                         + ", which is one of "
                         + shape.fields());
+    }
+
+    /** The field of a {@code Value} that holds the current token. */
+    static Alternative alternative(JsonParser in) {
+        return switch (in.currentToken()) {
+            case START_OBJECT -> Alternative.STRUCT;
+            case START_ARRAY -> Alternative.LIST;
+            case VALUE_STRING -> Alternative.STRING;
+            case VALUE_TRUE, VALUE_FALSE -> Alternative.BOOLEAN;
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> Alternative.NUMBER;
+            case null, default -> Alternative.NULL;
+        };
     }
 
     /** Moves from the discriminator of a {@code oneof} to its value. */

@@ -6,6 +6,8 @@ import io.doudou.codec.FieldShape;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.WellKnownShapes;
+import io.doudou.codec.WellKnownShapes.Alternative;
 import io.doudou.fault.Malformed;
 
 import org.jspecify.annotations.Nullable;
@@ -61,12 +63,26 @@ final class MessagePackReader {
     }
 
     private void message(MessageShape shape) {
+        if (WellKnownShapes.isValue(shape)) {
+            jsonValue(shape);
+            return;
+        }
         switch (shape.form()) {
             case RECORD -> record(shape, "");
             case CHOICE -> record(chosen(shape), shape.discriminator());
             case VALUE -> field(shape.fields().getFirst());
             case ONEOF -> oneof(shape);
             case TIMESTAMP, DURATION -> anyValue();
+        }
+    }
+
+    private void jsonValue(MessageShape shape) {
+        if (isMap(peek())) {
+            one(Alternative.STRUCT.in(shape));
+        } else if (isList(peek())) {
+            one(Alternative.LIST.in(shape));
+        } else {
+            anyValue();
         }
     }
 

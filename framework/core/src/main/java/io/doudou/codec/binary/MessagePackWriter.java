@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonToken;
 
 import io.doudou.codec.FieldShape;
 import io.doudou.codec.MessageShape;
+import io.doudou.codec.WellKnownShapes;
 
 import java.io.IOException;
 
@@ -38,6 +39,10 @@ final class MessagePackWriter {
 
     /** Relies on the discriminator being first, as this framework writes it. */
     private void choice(MessageShape shape, JsonParser in) throws IOException {
+        if (WellKnownShapes.isValue(shape)) {
+            field(JsonInput.alternative(in).in(shape), in);
+            return;
+        }
         JsonInput.expect(in, JsonToken.START_OBJECT);
         int begin = out.beginLength();
         var field = JsonInput.chosen(shape, in);

@@ -24,6 +24,9 @@ final class ProtobufParts {
     void end() {
         int from = beginOf(count);
         if (out.length() > from) {
+            if (count == ends.length) {
+                throw new IllegalArgumentException("a field appears twice");
+            }
             int number = ProtobufWire.unmarked(out.fieldAt(from));
             isSorted &= number > last;
             last = number;

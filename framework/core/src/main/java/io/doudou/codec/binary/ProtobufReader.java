@@ -8,6 +8,8 @@ import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.UnknownFields;
+import io.doudou.codec.WellKnownShapes;
+import io.doudou.codec.WellKnownShapes.Alternative;
 import io.doudou.fault.Malformed;
 
 import java.time.DateTimeException;
@@ -101,6 +103,10 @@ final class ProtobufReader {
     }
 
     private void choice(MessageShape shape, ProtobufScan.Fields found) {
+        if (WellKnownShapes.isValue(shape)) {
+            jsonValue(shape, found);
+            return;
+        }
         nest();
         out.beginObject();
         int which = found.latest();
@@ -113,6 +119,17 @@ final class ProtobufReader {
         }
         out.endObject();
         depth--;
+    }
+
+    /** A {@code Value} without a field is null, as in Google's JSON. */
+    private void jsonValue(MessageShape shape, ProtobufScan.Fields found) {
+        int which = found.latest();
+        if (which == ProtobufScan.NONE
+                || shape.fields().get(which).number() == Alternative.NULL.number()) {
+            out.nullValue();
+        } else {
+            one(shape.fields().get(which), found.first(which), found.last(which));
+        }
     }
 
     private void oneof(MessageShape shape, ProtobufScan.Fields found) {

@@ -6,6 +6,8 @@ import com.fasterxml.jackson.core.JsonToken;
 import io.doudou.codec.FieldShape;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.UnknownFields;
+import io.doudou.codec.WellKnownShapes;
+import io.doudou.codec.WellKnownShapes.Alternative;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -71,6 +73,10 @@ final class ProtobufWriter {
 
     /** Relies on the discriminator being first, as this framework writes it. */
     private void choice(MessageShape shape, JsonParser in) throws IOException {
+        if (WellKnownShapes.isValue(shape)) {
+            jsonValue(shape, in);
+            return;
+        }
         JsonInput.expect(in, JsonToken.START_OBJECT);
         var field = JsonInput.chosen(shape, in);
         int begin = begin(field.number());
@@ -78,8 +84,18 @@ final class ProtobufWriter {
         out.endLength(begin);
     }
 
+    private void jsonValue(MessageShape shape, JsonParser in) throws IOException {
+        var chosen = JsonInput.alternative(in);
+        if (chosen == Alternative.NULL) {
+            tag(chosen.number(), ProtobufWire.VARINT);
+            varint(0);
+        } else {
+            field(chosen.in(shape), in);
+        }
+    }
+
     private void field(FieldShape field, JsonParser in) throws IOException {
-        if (in.currentToken() == JsonToken.VALUE_NULL) {
+        if (in.currentToken() == JsonToken.VALUE_NULL && !WellKnownShapes.isOneValue(field)) {
             return;
         }
         int before = out.length();

@@ -7,6 +7,7 @@ import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.UnknownFields;
+import io.doudou.codec.WellKnownShapes;
 import io.doudou.codec.tree.Json;
 import io.doudou.codec.tree.MalformedJsonException;
 import io.doudou.codec.tree.TreeParser;
@@ -14,6 +15,7 @@ import io.doudou.codec.tree.TreeParser;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Base64;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -34,6 +36,7 @@ final class ToProtobufJson {
 
     private final JsonWriter out;
     private final boolean isExact;
+    private int anyDepth;
 
     private ToProtobufJson(JsonWriter out, boolean isExact) {
         this.out = out;
@@ -100,6 +103,14 @@ final class ToProtobufJson {
     }
 
     private void message(MessageShape shape, Json node) {
+        if (WellKnownShapes.isJson(shape)) {
+            unchanged(node);
+            return;
+        }
+        if (isExact && AnyJson.isAny(shape)) {
+            any(shape, node);
+            return;
+        }
         switch (shape.form()) {
             case RECORD -> record(shape, node);
             case CHOICE -> choice(shape, node);
@@ -107,6 +118,32 @@ final class ToProtobufJson {
             case DURATION -> duration(node);
             case ONEOF, TIMESTAMP -> unchanged(node);
         }
+    }
+
+    private void any(MessageShape any, Json node) {
+        var url = node.at(AnyJson.TYPE_URL) instanceof Json.Text(var text) ? text : "";
+        var bytes =
+                Base64.getDecoder()
+                        .decode(node.at(AnyJson.VALUE) instanceof Json.Text(var text) ? text : "");
+        out.beginObject();
+        if (!url.isEmpty() || bytes.length > 0) {
+            out.name(AnyJson.TYPE);
+            out.value(url);
+            packed(AnyJson.packed(any, url, anyDepth, IllegalArgumentException::new), bytes);
+        }
+        out.endObject();
+    }
+
+    private void packed(MessageShape shape, byte[] bytes) {
+        var content = parse(ProtobufReader.json(shape, bytes));
+        anyDepth++;
+        if (AnyJson.isWrapped(shape)) {
+            out.name(AnyJson.VALUE);
+            message(shape, content);
+        } else {
+            content.members().forEach((name, value) -> member(shape, name, value));
+        }
+        anyDepth--;
     }
 
     private void record(MessageShape shape, Json node) {
@@ -215,6 +252,8 @@ final class ToProtobufJson {
         var isUnsigned = field.kind() == FieldKind.UINT64 || field.kind() == FieldKind.FIXED64;
         if (field.kind() == FieldKind.MESSAGE && !node.isNull()) {
             message(field.message(), node);
+        } else if (isExact && WellKnownShapes.isNull(field)) {
+            out.nullValue();
         } else if (isUnsigned && node.isNumber()) {
             var unsigned = Long.toUnsignedString(Long.parseLong(node.text()));
             unchanged(new Json.Literal(unsigned));

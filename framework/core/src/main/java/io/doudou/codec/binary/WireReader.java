@@ -9,7 +9,9 @@ import io.doudou.codec.JsonReader;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.MessageShape.Form;
 import io.doudou.codec.Scalar;
+import io.doudou.codec.StructCodec;
 import io.doudou.fault.Problem;
+import io.doudou.wellknown.NullValue;
 
 import org.jspecify.annotations.Nullable;
 
@@ -522,6 +524,40 @@ final class WireReader extends JsonReader {
         current = chosen;
         in.at = from;
         in.limit = outer;
+    }
+
+    /** Reads the content of a {@code Value}. */
+    @Override
+    public Object any() {
+        if (current.form != Form.CHOICE) {
+            throw new FallbackToJson();
+        }
+        int outer = in.limit;
+        int end = messageEnd();
+        in.limit = end;
+        int tag = in.tag();
+        var field = current.message().numbered(tag >>> 3);
+        moveTo(field, tag);
+        var content = content(field);
+        if (in.at != end) {
+            throw new FallbackToJson();
+        }
+        close(outer);
+        return content;
+    }
+
+    private Object content(WireField field) {
+        return switch (field.kind) {
+            case DOUBLE -> doubleValue();
+            case STRING -> string();
+            case BOOL -> booleanValue();
+            case MESSAGE ->
+                    current.isMap ? StructCodec.readStruct(this) : StructCodec.readListValue(this);
+            default -> {
+                in.varint();
+                yield NullValue.NULL_VALUE;
+            }
+        };
     }
 
     @Override

@@ -11,7 +11,13 @@ import io.doudou.codec.JsonWriter;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.MessageShape.Form;
 import io.doudou.codec.Scalar;
+import io.doudou.codec.StructCodec;
 import io.doudou.codec.UnknownFields;
+import io.doudou.codec.WellKnownShapes.Alternative;
+import io.doudou.wellknown.ListValue;
+import io.doudou.wellknown.NullValue;
+import io.doudou.wellknown.Struct;
+import io.doudou.wellknown.Value;
 
 import org.jspecify.annotations.Nullable;
 
@@ -476,6 +482,30 @@ final class WireWriter extends JsonWriter {
             out.endLength(begin);
         }
         endCollection(many, before);
+    }
+
+    /** Writes a {@code Value}. */
+    @Override
+    public void any(@Nullable Object value) {
+        var field = currentField();
+        if (field.form != Form.CHOICE || !(value instanceof Value known)) {
+            throw new FallbackToJson();
+        }
+        int begin = begin(field);
+        switch (known) {
+            case NullValue _ -> at(field, Alternative.NULL).value(0L);
+            case Value.OfNumber(var number) -> at(field, Alternative.NUMBER).value(number);
+            case Value.OfString(var text) -> at(field, Alternative.STRING).value(text);
+            case Value.OfBoolean(var truth) -> at(field, Alternative.BOOLEAN).value(truth);
+            case Struct struct -> StructCodec.writeStruct(at(field, Alternative.STRUCT), struct);
+            case ListValue list -> StructCodec.writeListValue(at(field, Alternative.LIST), list);
+        }
+        end(begin);
+    }
+
+    private WireWriter at(WireField value, Alternative chosen) {
+        goTo(value.message().numbered(chosen.number()));
+        return this;
     }
 
     @Override

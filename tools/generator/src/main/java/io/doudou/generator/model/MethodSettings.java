@@ -6,6 +6,7 @@ import java.util.List;
  * Optional settings of a method, from its annotations.
  *
  * @param mediaType from {@code @Content}, for a raw, custom JSON or empty result; else empty
+ * @param resultOnWire the well-known protobuf message of the result; else empty
  * @param xmlType the XML media type that clients may request instead of JSON; empty if none
  * @param isMultipart whether the form is multipart even though it has no files
  * @param since the deprecation date; empty if unknown
@@ -22,6 +23,7 @@ import java.util.List;
  */
 public record MethodSettings(
         String mediaType,
+        String resultOnWire,
         String xmlType,
         boolean isMultipart,
         String since,
@@ -42,6 +44,7 @@ public record MethodSettings(
     /** The defaults. */
     public static final MethodSettings NONE =
             new MethodSettings(
+                    "",
                     "",
                     "",
                     false,

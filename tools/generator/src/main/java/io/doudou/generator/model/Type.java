@@ -13,6 +13,11 @@ public sealed interface Type {
         return this instanceof Scalar scalar && scalar.kind() == kind;
     }
 
+    /** Whether JSON's null is one of its values, and so cannot stand for an absent one. */
+    default boolean holdsNull() {
+        return this instanceof Anything any && any.wellKnown().equals("Value");
+    }
+
     default boolean isPrimitive() {
         return this instanceof Scalar scalar && scalar.primitive();
     }
@@ -99,8 +104,25 @@ public sealed interface Type {
     /** A {@code Change}: a record component that tells "missing" from every value, even null. */
     record ChangeOf(TypeUse value) implements Type {}
 
-    /** An {@code Object}: any JSON value. */
-    record Anything() implements Type {}
+    /**
+     * Any JSON value.
+     *
+     * @param wellKnown {@code Struct}, {@code ListValue} or {@code Value}; empty for an {@code
+     *     Object}
+     */
+    record Anything(String wellKnown) implements Type {
+
+        /** The package of those types. */
+        public static final String PACKAGE = "io.doudou.wellknown";
+
+        public Anything() {
+            this("");
+        }
+
+        public boolean isWellKnown() {
+            return !wellKnown.isEmpty();
+        }
+    }
 
     /** An {@code InputStream}: a raw body. */
     record Raw() implements Type {}

@@ -103,7 +103,7 @@ public record TypeUse(
             case Type.OptionalOf optional -> "OptionalOf" + optional.value().label();
             case Type.ChangeOf change -> "ChangeOf" + change.value().label();
             case Type.StreamOf stream -> "StreamOf" + stream.element().label();
-            case Type.Anything _ -> "Anything";
+            case Type.Anything any -> any.isWellKnown() ? any.wellKnown() : "Anything";
             case Type.Raw _ -> "Raw";
             case Type.Upload _ -> "Upload";
             case Type.Download _ -> "Download";

@@ -123,6 +123,7 @@ final class MethodReader {
                         && types.get(1).endsWith("xml");
         return new MethodSettings(
                 isAlsoXml ? "" : String.join(", ", types),
+                annotations.text(method, PACKAGE + "ResultOnWire").orElse(""),
                 isAlsoXml ? types.get(1) : "",
                 annotations.has(method, PACKAGE + "Multipart"),
                 since,

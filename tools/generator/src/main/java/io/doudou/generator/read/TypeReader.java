@@ -245,6 +245,10 @@ final class TypeReader {
                             "a %s must be the whole result of a method"
                                     .formatted(element.getSimpleName()));
             case "java.lang.Object" -> new Type.Anything();
+            case "io.doudou.wellknown.Struct",
+                    "io.doudou.wellknown.ListValue",
+                    "io.doudou.wellknown.Value" ->
+                    new Type.Anything(element.getSimpleName().toString());
             case "io.doudou.service.Change" -> new Type.ChangeOf(argument(type, 0, site));
             case "io.doudou.stream.Source" -> new Type.StreamOf(argument(type, 0, site));
             case "java.io.InputStream" ->

@@ -65,7 +65,8 @@ public final class Procedures {
 
     private static boolean isJsonOnly(Service service, TypeUse use, Set<Type> seen) {
         return switch (use.type()) {
-            case Type.ChangeOf _, Type.Anything _ -> true;
+            case Type.ChangeOf _ -> true;
+            case Type.Anything any -> !any.isWellKnown();
             case Type.Reference reference ->
                     seen.add(reference)
                             && isJsonOnly(service, service.declaration(reference), seen);

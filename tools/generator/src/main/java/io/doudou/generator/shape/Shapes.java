@@ -35,7 +35,8 @@ public record Shapes(
                         .filter(each -> !each.isWellKnown())
                         .flatMap(each -> each.fields().stream())
                         .toList();
-        return !own.isEmpty() && own.stream().allMatch(Field::isFixed);
+        return (!own.isEmpty() || messages.stream().anyMatch(Message::isWellKnown))
+                && own.stream().allMatch(Field::isFixed);
     }
 
     /** Whether no message was generated from a {@code .proto} file. */

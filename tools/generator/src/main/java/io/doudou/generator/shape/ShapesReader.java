@@ -2,7 +2,9 @@ package io.doudou.generator.shape;
 
 import io.doudou.codec.Cardinality;
 import io.doudou.codec.FieldKind;
+import io.doudou.codec.FieldShape;
 import io.doudou.codec.MessageShape.Form;
+import io.doudou.codec.WellKnownShapes;
 import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.JavaName;
@@ -36,8 +38,6 @@ import java.util.Set;
  */
 public final class ShapesReader {
 
-    private static final String TIMESTAMP = Shapes.WELL_KNOWN + "Timestamp";
-    private static final String DURATION = Shapes.WELL_KNOWN + "Duration";
     private static final String FIELD_MASK = Shapes.WELL_KNOWN + "FieldMask";
 
     private final Service service;
@@ -46,10 +46,18 @@ public final class ShapesReader {
     private final Map<String, String> wrappers = new HashMap<>();
     private final List<Message> syntheticMessages = new ArrayList<>();
 
+    /** The full names of the records and enums that stand for well-known types. */
+    private final Map<String, String> wellKnownNames = new HashMap<>();
+
     private ShapesReader(Service service) {
         this.service = service;
         this.choices = service.declarations(Declaration.ChoiceType.class);
         service.declarations().forEach(declaration -> taken.add(declaration.name()));
+        for (var each : service.declarations()) {
+            if (each.javaName().packageName().equals(Type.Anything.PACKAGE)) {
+                wellKnownNames.put(each.name(), Shapes.WELL_KNOWN + each.javaName().simpleName());
+            }
+        }
     }
 
     /** Derives the descriptors for all methods that can be called as procedures. */
@@ -97,8 +105,12 @@ public final class ShapesReader {
             }
         }
         messages.addAll(syntheticMessages);
-        var shapes = new Shapes(enums, messages, procedures, topics);
+        var shapes = new Shapes(enums, messages, procedures, topics).renamed(this::protobufName);
         return shapes.isFromProto() ? new ProtoFileNames(service, shapes).named() : shapes;
+    }
+
+    private String protobufName(String name) {
+        return wellKnownNames.getOrDefault(name, name);
     }
 
     private static EnumDescriptor constants(Declaration.EnumType type) {
@@ -205,7 +217,10 @@ public final class ShapesReader {
     /** The request message: the body, or a message with one field for each flattened parameter. */
     private String request(Method method) {
         if (Procedures.hasOnlyBody(method) || isFlattenedMessage(method)) {
-            return messageName(body(method.parameters().getFirst().use()));
+            var body = method.parameters().getFirst();
+            return body.wire().number() == 0 && body.wire().type().startsWith(Shapes.WELL_KNOWN)
+                    ? wellKnown(body.wire().type())
+                    : messageName(body(body.use()));
         }
         var name = unique(Procedures.capitalised(method.name()) + "Request");
         var fields = new ArrayList<Field>();
@@ -244,7 +259,8 @@ public final class ShapesReader {
         if (result.type() instanceof Type.Nothing) {
             return wrappers.computeIfAbsent("", _ -> empty());
         }
-        return messageName(result);
+        var stated = method.settings().resultOnWire();
+        return stated.isEmpty() ? messageName(result) : wellKnown(stated);
     }
 
     private String empty() {
@@ -257,6 +273,9 @@ public final class ShapesReader {
     private String messageName(TypeUse use) {
         if (use.type() instanceof Type.StreamOf stream) {
             return messageName(stream.element());
+        }
+        if (!use.nullable() && use.type() instanceof Type.Anything any && any.isWellKnown()) {
+            return wellKnown(Shapes.WELL_KNOWN + any.wellKnown());
         }
         return isMessage(use) ? ((Type.Reference) use.type()).name() : wrapper(use);
     }
@@ -303,7 +322,8 @@ public final class ShapesReader {
             Wire wire,
             String doc,
             Origin origin) {
-        if (wire.valueType().equals(FIELD_MASK)) {
+        if (wire.valueType().equals(FIELD_MASK)
+                && use.value().element().filter(each -> each.type().isScalar()).isPresent()) {
             fields.add(fieldMask(wire.number(), name, doc, origin));
             return;
         }
@@ -323,16 +343,13 @@ public final class ShapesReader {
 
     /** {@code FieldMask}, the only well-known type that is a list in Java. */
     private Field fieldMask(int number, String name, String doc, Origin origin) {
-        if (taken.add(FIELD_MASK)) {
-            var paths = onlyField("paths", Cardinality.MANY, FieldKind.STRING);
-            syntheticMessages.add(message(FIELD_MASK, Form.VALUE, List.of(paths)));
-        }
+
         return new Field(
                 number,
                 name,
                 Cardinality.OPTIONAL,
                 FieldKind.MESSAGE,
-                FIELD_MASK,
+                wellKnown(FIELD_MASK),
                 true,
                 doc,
                 origin);
@@ -375,14 +392,17 @@ public final class ShapesReader {
      */
     private ValueType valueType(TypeUse use, Wire wire) {
         var isMany = use.element().isPresent() || use.type() instanceof Type.MapOf;
-        return use.nullable() || isMany
+        return use.nullable() || (isMany && !wire.valueType().equals(FIELD_MASK))
                 ? new ValueType(FieldKind.MESSAGE, wrapper(use))
                 : type(use.type(), wire);
     }
 
     private ValueType type(Type type, Wire wire) {
         if (wire.valueType().startsWith(Shapes.WELL_KNOWN)) {
-            return new ValueType(FieldKind.MESSAGE, wellKnown(wire.valueType(), type));
+            return new ValueType(FieldKind.MESSAGE, wellKnown(wire.valueType()));
+        }
+        if (type instanceof Type.Anything any && any.isWellKnown()) {
+            return new ValueType(FieldKind.MESSAGE, wellKnown(Shapes.WELL_KNOWN + any.wellKnown()));
         }
         if (type instanceof Type.Scalar && !wire.valueType().isEmpty()) {
             return new ValueType(FieldKind.valueOf(wire.valueType().toUpperCase(Locale.ROOT)), "");
@@ -390,33 +410,36 @@ public final class ShapesReader {
         return type(type);
     }
 
-    /** Registers a well-known message whose content is a single Java value. */
-    private String wellKnown(String name, Type type) {
+    /** Registers a well-known message that is no record in Java, and those that it holds. */
+    private String wellKnown(String name) {
         if (taken.add(name)) {
-            var noFields = List.<Field>of();
-            syntheticMessages.add(
-                    switch (name) {
-                        case TIMESTAMP -> message(name, Form.TIMESTAMP, noFields);
-                        case DURATION -> message(name, Form.DURATION, noFields);
-                        default -> message(name, Form.VALUE, List.of(value(name, type)));
-                    });
+            var shape =
+                    WellKnownShapes.named(name)
+                            .orElseThrow(
+                                    () ->
+                                            new IllegalArgumentException(
+                                                    name + " is not a well-known message"));
+            boolean isTime = shape.form() == Form.TIMESTAMP || shape.form() == Form.DURATION;
+            var fields =
+                    isTime
+                            ? List.<Field>of()
+                            : shape.fields().stream().map(this::wellKnown).toList();
+            syntheticMessages.add(message(name, shape.form(), fields));
         }
         return name;
     }
 
-    private static Field value(String wrapper, Type type) {
-        var kind =
-                switch (wrapper) {
-                    case "google.protobuf.UInt32Value" -> FieldKind.UINT32;
-                    case "google.protobuf.UInt64Value" -> FieldKind.UINT64;
-                    default -> type(type).kind();
-                };
-        return onlyField("value", Cardinality.ONE, kind);
-    }
-
-    /** The field of a well-known type that has just one. */
-    private static Field onlyField(String name, Cardinality cardinality, FieldKind kind) {
-        return new Field(1, name, cardinality, kind, "", true, "", Origin.NONE);
+    private Field wellKnown(FieldShape field) {
+        var type = field.kind() == FieldKind.MESSAGE ? wellKnown(field.message().name()) : "";
+        return new Field(
+                field.number(),
+                field.name(),
+                field.cardinality(),
+                field.kind(),
+                type,
+                true,
+                "",
+                Origin.NONE);
     }
 
     private static ValueType type(Type type) {

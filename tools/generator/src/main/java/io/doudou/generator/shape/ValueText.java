@@ -40,7 +40,12 @@ final class ValueText {
             case Type.ChangeOf change -> "change<" + type(change.value()) + ">";
             case Type.StreamOf stream -> "stream<" + type(stream.element()) + ">";
             case Type.OptionalOf optional -> type(optional.value().type());
-            case Type.Anything _ -> "any";
+            case Type.Anything any ->
+                    switch (any.wellKnown()) {
+                        case "Struct" -> "map<any?>";
+                        case "ListValue" -> "list<any?>";
+                        default -> "any";
+                    };
             case Type.Raw _ -> "raw";
             case Type.Upload _, Type.Download _ -> "file";
             case Type.Nothing _ -> "void";

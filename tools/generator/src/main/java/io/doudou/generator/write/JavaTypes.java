@@ -101,7 +101,10 @@ final class JavaTypes {
                     ParameterizedTypeName.get(ModuleClasses.CHANGE, boxed(change.value()));
             case Type.StreamOf stream ->
                     ParameterizedTypeName.get(ModuleClasses.SOURCE, boxed(stream.element()));
-            case Type.Anything _ -> ClassName.OBJECT;
+            case Type.Anything any ->
+                    any.isWellKnown()
+                            ? ClassName.get(Type.Anything.PACKAGE, any.wellKnown())
+                            : ClassName.OBJECT;
             case Type.Raw _ -> ClassName.get(InputStream.class);
             case Type.Upload _ -> ModuleClasses.UPLOAD;
             case Type.Download _ -> ModuleClasses.DOWNLOAD;

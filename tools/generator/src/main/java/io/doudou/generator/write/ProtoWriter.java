@@ -3,6 +3,7 @@ package io.doudou.generator.write;
 import io.doudou.codec.Cardinality;
 import io.doudou.codec.FieldKind;
 import io.doudou.codec.MessageShape.Form;
+import io.doudou.codec.WellKnownShapes;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.shape.Field;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes the proto3 files of a package for programs in other languages: one for each interface, and
@@ -56,7 +58,9 @@ public final class ProtoWriter {
     }
 
     private void types() {
-        shapes.enums().forEach(this::constants);
+        shapes.enums().stream()
+                .filter(each -> !each.name().equals(WellKnownShapes.NULL_VALUE))
+                .forEach(this::constants);
         shapes.messages().forEach(this::message);
     }
 
@@ -87,20 +91,14 @@ public final class ProtoWriter {
             if (!message.isWellKnown()) {
                 message.fields().stream()
                         .filter(Field::isWellKnown)
-                        .forEach(field -> files.add(fileOf(field.type())));
+                        .forEach(field -> files.add(WellKnownShapes.fileOf(field.type())));
             }
         }
+        shapes.procedures().stream()
+                .flatMap(each -> Stream.of(each.request(), each.response()))
+                .filter(name -> name.startsWith(WellKnownShapes.PREFIX))
+                .forEach(name -> files.add(WellKnownShapes.fileOf(name)));
         return files;
-    }
-
-    private static String fileOf(String wellKnown) {
-        return switch (wellKnown) {
-            case "google.protobuf.Timestamp" -> "google/protobuf/timestamp.proto";
-            case "google.protobuf.Duration" -> "google/protobuf/duration.proto";
-            case "google.protobuf.Empty" -> "google/protobuf/empty.proto";
-            case "google.protobuf.FieldMask" -> "google/protobuf/field_mask.proto";
-            default -> "google/protobuf/wrappers.proto";
-        };
     }
 
     private static String lastOf(String packageName) {

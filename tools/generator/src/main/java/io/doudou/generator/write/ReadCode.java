@@ -3,6 +3,7 @@ package io.doudou.generator.write;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 
+import io.doudou.codec.StructCodec;
 import io.doudou.generator.model.ScalarKind;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
@@ -159,6 +160,8 @@ final class ReadCode {
             case Type.MapOf map -> CodeBlock.of("in.map($L)", function(map.value()));
             case Type.OptionalOf optional -> optional(optional);
             case Type.ChangeOf change -> change(change.value());
+            case Type.Anything any when any.isWellKnown() ->
+                    CodeBlock.of("$T.read$L(in)", StructCodec.class, any.wellKnown());
             case Type.Anything _ -> CodeBlock.of("in.any()");
             case Type.StreamOf _, Type.Raw _, Type.Upload _, Type.Download _, Type.Nothing _ ->
                     throw new IllegalArgumentException("not JSON: " + type);
@@ -180,6 +183,9 @@ final class ReadCode {
 
     private CodeBlock optional(Type.OptionalOf optional) {
         var present = present(optional.value().type());
+        if (optional.value().type().holdsNull()) {
+            return Optionals.ofNullable(optional, present);
+        }
         return optional.holder() == Type.OptionalOf.Holder.OPTIONAL
                 ? Optionals.ofNullable(
                         optional,

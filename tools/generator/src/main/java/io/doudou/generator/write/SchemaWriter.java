@@ -48,6 +48,10 @@ final class SchemaWriter {
             case Type.MapOf map -> ofEntries(map.value(), use, joined(doc, keys(map)));
             case Type.OptionalOf optional -> ofValue(orNull(optional.value()), doc);
             case Type.ChangeOf change -> ofValue(change.value(), doc);
+            case Type.Anything(var name) when name.equals("Struct") ->
+                    ofEntries(TypeUse.of(new Type.Anything()), use, doc);
+            case Type.Anything(var name) when name.equals("ListValue") ->
+                    ofElements(TypeUse.of(new Type.Anything()), use, doc);
             case Type.Anything _ -> Json.object().putIfNotEmpty("description", doc);
             case Type.StreamOf stream -> ofValue(stream.element(), doc);
             case Type.Raw _, Type.Upload _, Type.Download _ ->

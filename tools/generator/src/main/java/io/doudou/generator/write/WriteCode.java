@@ -3,6 +3,7 @@ package io.doudou.generator.write;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.MethodSpec;
 
+import io.doudou.codec.StructCodec;
 import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.ScalarKind;
@@ -116,6 +117,8 @@ final class WriteCode {
                     CodeBlock.of(
                             "out.map($L, $L, $L)", names.keys(map), value, function(map.value()));
             case Type.MapOf map -> CodeBlock.of("out.map($L, $L)", value, function(map.value()));
+            case Type.Anything any when any.isWellKnown() ->
+                    CodeBlock.of("$T.write$L(out, $L)", StructCodec.class, any.wellKnown(), value);
             case Type.Anything _ -> CodeBlock.of("out.any($L)", value);
             case Type.OptionalOf _,
                     Type.ChangeOf _,
@@ -232,8 +235,19 @@ final class WriteCode {
     private boolean isOmitted(Component component) {
         boolean isWanted =
                 service.options().omitEmpty()
+                        || (component.use().nullable() && holdsNull(component.use().value().type()))
                         || (component.hints().omitsNull() && component.use().nullable());
         return isWanted && !component.required() && component.hints().defaultValue().isEmpty();
+    }
+
+    /** Whether null is a value of the type in protobuf's JSON. */
+    private boolean holdsNull(Type type) {
+        return type.holdsNull()
+                || (type instanceof Type.EnumRef ref
+                        && service.declaration(ref)
+                                .javaName()
+                                .packageName()
+                                .equals(Type.Anything.PACKAGE));
     }
 
     private CodeBlock fieldNames(Declaration.RecordType record) {

@@ -1,0 +1,25 @@
+package io.doudou.service;
+
+import io.doudou.api.Api;
+import io.doudou.api.Experimental;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+
+/**
+ * The well-known protobuf message of a result that is a type of the JDK. The {@code protoc} plugin
+ * adds it, as it does {@link OnWire}.
+ */
+@Api
+@Experimental
+@Documented
+@Target(ElementType.METHOD)
+@Retention(RetentionPolicy.CLASS)
+public @interface ResultOnWire {
+
+    /** Such as {@code google.protobuf.StringValue}. */
+    String value();
+}
