@@ -77,7 +77,7 @@ final class RandomProtoFile {
                                             SCALARS.get(random.nextInt(SCALARS.indexOf("string"))),
                                             named(),
                                             isProto2));
-            case 3 -> addToEither("map<string, " + type() + ">" + named() + ";");
+            case 3 -> addToEither("map<" + key() + ", " + type() + ">" + named() + ";");
             case 4 -> {
                 lines.add("oneof choice_" + lines.size() + " { " + type() + named() + ";");
                 addToEither(type() + named() + ";");
@@ -99,6 +99,12 @@ final class RandomProtoFile {
 
     private String type() {
         return random.nextInt(4) == 0 ? "M" + random.nextInt(MESSAGES) : scalar();
+    }
+
+    private String key() {
+        return random.nextBoolean()
+                ? "string"
+                : SCALARS.get(random.nextInt(SCALARS.indexOf("float")));
     }
 
     private String scalar() {
