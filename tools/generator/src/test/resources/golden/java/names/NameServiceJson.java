@@ -250,12 +250,12 @@ final class NameServiceJson {
     }
 
     private static NameService.Response readResponse(JsonReader in) {
-        String String = "";
+        String String_ = "";
         int getClass_ = 0;
         var object = in.object(RESPONSE_FIELDS);
         for (int field = object.next(); field >= 0; field = object.next()) {
             switch (field) {
-                case 0 -> String = in.string();
+                case 0 -> String_ = in.string();
                 case 1 -> getClass_ = in.intValue();
                 default -> throw new IllegalStateException("no field " + field);
             }
@@ -263,7 +263,7 @@ final class NameServiceJson {
         if (!object.complete()) {
             return null;
         }
-        return new NameService.Response(String, getClass_);
+        return new NameService.Response(String_, getClass_);
     }
 
     private static void writeResponse(JsonWriter out, NameService.Response value) {
