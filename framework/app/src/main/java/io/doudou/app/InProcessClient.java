@@ -1,5 +1,6 @@
 package io.doudou.app;
 
+import io.doudou.protocol.GrpcResponse;
 import io.doudou.fault.Malformed;
 import io.doudou.http.Access;
 import io.doudou.http.Attempt;
@@ -89,7 +90,7 @@ record InProcessClient(
         try (var watch = watchdog.watch(effectiveLimit)) {
             var response =
                     NestedCalls.run(
-                            service, request.name(), () -> response(request, headers, body));
+                            service, request.name(), () -> GrpcResponse.Sender.without(() -> response(request, headers, body)));
             if (watch.hasInterrupted() || effectiveLimit.leftNanos(ticker.nanos()) <= 0) {
                 close(response.body());
                 throw effectiveLimit.timeoutError(request.name() + " of " + label());

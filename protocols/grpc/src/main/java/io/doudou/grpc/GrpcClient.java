@@ -1,5 +1,6 @@
 package io.doudou.grpc;
 
+import io.doudou.protocol.GrpcCapture;
 import io.doudou.call.HeaderList;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.layout.Layout;
@@ -56,10 +57,12 @@ final class GrpcClient implements Protocol.Client {
             headers.set(Layout.HEADER, layout);
         }
         var type = form.contentType();
+        GrpcCapture.Received.report(Optional.empty());
         var response =
                 call.isSending()
                         ? call.post(path, headers, type, json -> form.fromJson(sent, json))
                         : call.post(path, headers, type, form.message(sent, call.argument()));
+        GrpcCapture.Received.report(Optional.of(new CapturedResponse(response)));
         var responseForm = isJson(response) ? MessageForm.FRAMED_JSON : form;
         try {
             return call.isReceiving()

@@ -1,5 +1,6 @@
 package io.doudou.grpc;
 
+import io.doudou.protocol.GrpcResponse;
 import io.doudou.call.HeaderList;
 import io.doudou.codec.Codec;
 import io.doudou.codec.MessageShape;
@@ -139,7 +140,8 @@ final class GrpcServer implements Protocol.Server {
                 withArgument(request, procedure, form, callers.orElse(shape.request()))
                         .with(CallMetadata.of(head.headers()))
                         .answeredIn(responseForm.encoding(shape.response()));
-        return reply(head, procedure, responseForm, shape, procedure.call(call));
+        var sender = new GrpcResponse.Sender();
+        return reply(head, responseForm, shape, sender, sender.call(procedure, call));
     }
 
     private Call withArgument(
@@ -188,26 +190,24 @@ final class GrpcServer implements Protocol.Server {
 
     private Reply reply(
             Head head,
-            Procedure procedure,
-            MessageForm form,
-            ProcedureShape shape,
+MessageForm form, ProcedureShape shape, GrpcResponse.Sender sender,
             Outcome outcome) {
         return switch (outcome) {
             case Outcome.Done done ->
                     new Reply.Whole(
                             200,
-                            responseHeaders(form.contentType(), done.headers()),
+                            sender.headers(responseHeaders(form.contentType(), done.headers())),
                             message(form, shape, done.value()),
-                            GrpcStatus.OK);
+                            sender.trailers(GrpcStatus.OK));
             case Outcome.Streaming streaming ->
                     new Reply.Streaming(
                             200,
-                            responseHeaders(form.contentType(), streaming.headers()),
+                            sender.headers(responseHeaders(form.contentType(), streaming.headers())),
                             new ResponseMessages(
                                     streaming.values(),
                                     json -> message(form, shape, Value.json(json)),
-                                    fault -> failure(head, procedure, fault)));
-            case Outcome.Failed failed -> refused(head, failed);
+                                    () -> sender.trailers(GrpcStatus.OK), fault -> failure(head, fault, sender)));
+            case Outcome.Failed failed -> failed(head, failed, sender);
         };
     }
 
@@ -219,23 +219,33 @@ final class GrpcServer implements Protocol.Server {
         }
     }
 
-    /** Sends gRPC's "trailers-only" response: no message, and the status in the headers. */
     @Override
     public Reply refused(Head head, Outcome.Failed refusal) {
+        return failed(head, refusal, new GrpcResponse.Sender());
+    }
+
+    /** Unless the method has added headers, this is gRPC's "trailers-only" response. */
+    private Reply failed(Head head, Outcome.Failed refusal, GrpcResponse.Sender sender) {
         var headers = responseHeaders(head.headers().get(CONTENT_TYPE), refusal.headers());
         if (refusal.fault().code().equals("encoding.unsupported")) {
             headers.set(GrpcFrames.ACCEPT_ENCODING, GrpcFrames.ACCEPTED);
         }
-        var status = failure(head, procedure(head.target()), refusal.fault());
+        var status = failure(head, refusal.fault(), sender);
+        var withAdded = sender.headers(headers);
+        if (withAdded.count() > headers.count()) {
+            return new Reply.Whole(200, withAdded, EMPTY, status);
+        }
         for (int i = 0; i < status.count(); i++) {
             headers.add(status.name(i), status.value(i));
         }
         return new Reply.Whole(200, headers, EMPTY, HeaderList.of());
     }
 
-    private static HeaderList failure(Head head, @Nullable Procedure procedure, Fault fault) {
+    private HeaderList failure(Head head, Fault fault, GrpcResponse.Sender sender) {
+var procedure = procedure(head.target());
+var service = procedure == null ? "" : procedure.service();
         var isMicro = head.headers().get(MICRO_CONTENT_TYPE) != null;
-        return GrpcStatus.failed(procedure == null ? "" : procedure.service(), fault, isMicro);
+        return sender.trailers(GrpcStatus.failed(service, fault, isMicro, sender.details()));
     }
 
     /** The headers of a response, successful or not. */

@@ -1,5 +1,7 @@
 package io.doudou.grpc;
 
+import io.doudou.protocol.GrpcDetail;
+import io.doudou.fault.GrpcCode;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
@@ -39,11 +41,12 @@ final class GrpcStatus {
     private static final int PROBLEMS_MAX = 16;
 
     private static final String TYPES = "type.googleapis.com/";
-    private static final String MICRO_ERROR = TYPES + "errors.Error";
-    private static final String ERROR_INFO = TYPES + "google.rpc.ErrorInfo";
-    private static final String BAD_REQUEST = TYPES + "google.rpc.BadRequest";
+    private static final String MICRO_ERROR = "errors.Error";
+    private static final String ERROR_INFO = "google.rpc.ErrorInfo";
+    private static final String BAD_REQUEST = "google.rpc.BadRequest";
 
     // The status of a response while it is read.
+    private final GrpcCode code;
     private String message;
     private String id = "";
     private int status;
@@ -51,51 +54,10 @@ final class GrpcStatus {
     private final Map<String, String> attributes = new LinkedHashMap<>();
     private final List<Problem> problems = new ArrayList<>();
 
-    private GrpcStatus(int code, String message) {
+    private GrpcStatus(GrpcCode code, String message) {
+        this.code = code;
         this.message = message;
-        this.status = httpStatus(code);
-    }
-
-    /** The gRPC code for an HTTP status; 2, UNKNOWN, when there is no better one. */
-    static int code(int httpStatus) {
-        return switch (httpStatus) {
-            case 499 -> 1;
-            case 400, 422 -> 3;
-            case 408, 504 -> 4;
-            case 404 -> 5;
-            case 409 -> 6;
-            case 403 -> 7;
-            case 413, 429 -> 8;
-            case 412 -> 9;
-            case 405, 415, 501 -> 12;
-            case 500 -> 13;
-            case 502, 503 -> 14;
-            case 401 -> 16;
-            default -> 2;
-        };
-    }
-
-    /** The gRPC code for a fault; it is INTERNAL for invalid frames. */
-    static int code(Fault fault) {
-        return fault.code().equals("frame.malformed") ? 13 : code(fault.status());
-    }
-
-    /** The HTTP status for a gRPC code. */
-    static int httpStatus(int code) {
-        return switch (code) {
-            case 1 -> 499;
-            case 3, 11 -> 400;
-            case 4 -> 504;
-            case 5 -> 404;
-            case 6, 10 -> 409;
-            case 7 -> 403;
-            case 8 -> 429;
-            case 9 -> 412;
-            case 12 -> 501;
-            case 14 -> 503;
-            case 16 -> 401;
-            default -> 500;
-        };
+        this.status = code.status();
     }
 
     /**
@@ -104,12 +66,14 @@ final class GrpcStatus {
      * @param service the name of the service that failed
      * @param isMicro whether the caller is a program of go-micro, whose older releases look for
      *     their error in the message
+     * @param added the method's own details
      */
-    static HeaderList failed(String service, Fault fault, boolean isMicro) {
+    static HeaderList failed(String service, Fault fault, boolean isMicro, List<GrpcDetail> added) {
         var error = MicroError.of(service, fault);
         var text = isMicro ? error.json() : truncated(fault.detail());
-        var code = code(fault);
+        var code = GrpcCode.of(fault).number();
         var details = new ProtoFields().number(1, code).text(2, text);
+        added.forEach(each -> details.message(3, any(each.type(), each.message())));
         details.message(3, any(MICRO_ERROR, micro(error)));
         details.message(3, any(ERROR_INFO, info(service, fault)));
         if (!fault.problems().isEmpty()) {
@@ -125,7 +89,11 @@ final class GrpcStatus {
     }
 
     private static ProtoFields any(String type, ProtoFields value) {
-        return new ProtoFields().text(1, type).bytes(2, value.toBytes());
+        return any(type, value.toBytes());
+    }
+
+    private static ProtoFields any(String type, byte[] value) {
+        return new ProtoFields().text(1, TYPES + type).bytes(2, value);
     }
 
     private static ProtoFields micro(MicroError error) {
@@ -173,40 +141,44 @@ final class GrpcStatus {
             return null;
         }
         var message = trailers.get(MESSAGE);
-        var status = new GrpcStatus(code, message == null ? "" : decoded(message));
-        var details = trailers.get(DETAILS);
-        if (details != null) {
-            status.details(details);
+        // A number that gRPC does not define is a defect of the node.
+        var known = GrpcCode.of(code).number() == code ? GrpcCode.of(code) : GrpcCode.INTERNAL;
+        var status = new GrpcStatus(known, message == null ? "" : decoded(message));
+        try {
+            details(trailers).forEach(each -> status.detail(each.type(), each.message()));
+        } catch (Malformed | IllegalArgumentException broken) {
+            // Code and message remain.
+            status.problems.clear();
         }
         return status.fault();
     }
 
-    /** Invalid details are ignored: code and message remain. */
-    private void details(String base64) {
+    /**
+     * The details of the status in these trailers.
+     *
+     * @throws Malformed when they are invalid
+     */
+    static List<GrpcDetail> details(HeaderList trailers) {
+        var header = trailers.get(DETAILS);
+        var all = new ArrayList<GrpcDetail>();
         try {
             ProtoFields.read(
-                    Base64.getDecoder().decode(base64.replaceAll("=+$", "")),
+                    Base64.getDecoder().decode(header == null ? "" : header.replace("=", "")),
                     (field, number, bytes) -> {
                         if (field == 3) {
-                            detail(bytes);
+                            all.add(detail(bytes));
                         }
                     });
-        } catch (Malformed | IllegalArgumentException broken) {
-            problems.clear();
+        } catch (IllegalArgumentException broken) {
+            throw new Malformed(DETAILS + " is not base64", broken);
         }
+        return List.copyOf(all);
     }
 
-    private void detail(byte[] any) {
-        var type = new String[] {""};
-        ProtoFields.read(
-                any,
-                (field, number, bytes) -> {
-                    if (field == 1) {
-                        type[0] = text(bytes);
-                    } else if (field == 2) {
-                        detail(type[0], bytes);
-                    }
-                });
+    private static GrpcDetail detail(byte[] any) {
+        var fields = firstTwo(any);
+        var url = text(fields[0]);
+        return new GrpcDetail(url.substring(url.lastIndexOf('/') + 1), fields[1]);
     }
 
     private void detail(String type, byte[] value) {
@@ -240,15 +212,20 @@ final class GrpcStatus {
     }
 
     private static void pair(byte[] message, BiConsumer<String, String> to) {
-        var pair = new String[] {"", ""};
+        var pair = firstTwo(message);
+        to.accept(text(pair[0]), text(pair[1]));
+    }
+
+    private static byte[][] firstTwo(byte[] message) {
+        var pair = new byte[][] {{}, {}};
         ProtoFields.read(
                 message,
                 (field, number, bytes) -> {
                     if (field == 1 || field == 2) {
-                        pair[field - 1] = text(bytes);
+                        pair[field - 1] = bytes;
                     }
                 });
-        to.accept(pair[0], pair[1]);
+        return pair;
     }
 
     private Fault fault() {
@@ -256,7 +233,8 @@ final class GrpcStatus {
         if (micro.code() != 0 && reason.isEmpty()) {
             return micro.fault();
         }
-        var fault = new Fault(status, reason.isEmpty() ? "http." + status : reason, message);
+        var name = reason.isEmpty() ? "http." + status : reason;
+        var fault = status == code.status() ? code.fault(name, message) : new Fault(status, name, message);
         if (reason.isEmpty() && !id.isEmpty()) {
             fault = fault.with("id", id);
         }

@@ -1,5 +1,6 @@
 package io.doudou.grpc;
 
+import java.util.function.Supplier;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.protocol.Reply;
@@ -17,19 +18,22 @@ final class ResponseMessages implements Reply.Pieces {
 
     private final Source<byte[]> values;
     private final UnaryOperator<byte[]> encoder;
+    private final Supplier<HeaderList> success;
     private final Function<Fault, HeaderList> toTrailers;
     private volatile @Nullable Fault failure;
 
     /**
      * @param encoder converts the JSON of a value to a framed message
+     * @param success the trailers of a stream without a fault
      * @param toTrailers converts a fault to trailers
      */
     ResponseMessages(
             Source<byte[]> values,
-            UnaryOperator<byte[]> encoder,
+            UnaryOperator<byte[]> encoder, Supplier<HeaderList> success,
             Function<Fault, HeaderList> toTrailers) {
         this.values = values;
         this.encoder = encoder;
+this.success = success;
         this.toTrailers = toTrailers;
     }
 
@@ -47,7 +51,7 @@ final class ResponseMessages implements Reply.Pieces {
     @Override
     public Reply.End end(@Nullable Fault reason) {
         var fault = reason == null ? failure : reason;
-        return new Reply.End(EMPTY, fault == null ? GrpcStatus.OK : toTrailers.apply(fault));
+        return new Reply.End(EMPTY, fault == null ? success.get() : toTrailers.apply(fault));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.doudou.gateway.forward;
 
+import io.doudou.fault.GrpcCode;
 import io.doudou.fault.Fault;
 import io.doudou.http.socket.NodeResponse;
 
@@ -28,23 +29,6 @@ final class GrpcOutcome {
             return null;
         }
         int number = code.matches("[0-9]{1,2}") ? Integer.parseInt(code) : 2;
-        return new Fault(httpStatus(number), "grpc." + number, "The service has ended the call.");
-    }
-
-    private static int httpStatus(int code) {
-        return switch (code) {
-            case 1 -> 499;
-            case 3, 11 -> 400;
-            case 4 -> 504;
-            case 5 -> 404;
-            case 6, 10 -> 409;
-            case 7 -> 403;
-            case 8 -> 429;
-            case 9 -> 412;
-            case 12 -> 501;
-            case 14 -> 503;
-            case 16 -> 401;
-            default -> 500;
-        };
+        return new Fault(GrpcCode.of(number).status(), "grpc." + number, "The service has ended the call.");
     }
 }
