@@ -115,6 +115,11 @@
       <version>3.0.9</version>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-protoc</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- With it come the libraries that a server of ZooKeeper needs. -->
     <dependency>
       <groupId>org.apache.curator</groupId>

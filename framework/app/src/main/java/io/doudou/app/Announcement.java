@@ -141,7 +141,10 @@ final class Announcement {
         var routes = all.getFirst();
         var configured = settings.get(ApplicationOptions.NODE_ID);
         // Uniqueness is enough, and UUID.randomUUID() would initialize the JDK's cryptography.
-        var id = configured.isEmpty() ? new UUID(random.nextLong(), random.nextLong()) : configured;
+        var id =
+                configured.isEmpty()
+                        ? new UUID(random.nextLong(), random.nextLong())
+                        : distinction(all) + configured;
         var node =
                 new Node(
                         routes.service() + "-" + id,
@@ -149,6 +152,19 @@ final class Announcement {
                         metadata(settings, announced));
         return new Service(
                 routes.service(), version(settings, routes), Map.of(), List.of(), List.of(node));
+    }
+
+    /**
+     * Programs with different services of one {@code .proto} package share its name, and each may
+     * have a node 1. A hash keeps the id short enough for a DNS label.
+     */
+    private static String distinction(List<Routes> all) {
+        var shapes = all.getFirst().shapes().get();
+        if (!shapes.isFromProto() || !shapes.packageName().equals(all.getFirst().service())) {
+            return "";
+        }
+        var interfaces = all.stream().map(each -> each.contract().getName()).sorted().toList();
+        return Integer.toHexString(interfaces.hashCode()) + "-";
     }
 
     /** The endpoints from the generator; hand-written routes get placeholder descriptions. */

@@ -444,7 +444,16 @@ public final class Application implements AutoCloseable, ServiceClients {
 
     private Client clientOf(String name) {
         var local = server.client(name);
-        return local == null ? connections.clients().client(name) : observers.recorded(name, local);
+        if (local == null) {
+            return connections.clients().client(name);
+        }
+        return (request, limit, shape) -> {
+            var call = request.invocation();
+            var isRemote = call.isPresent() && server.isServedElsewhere(name, call.get());
+            var client =
+                    isRemote ? connections.clients().client(name) : observers.recorded(name, local);
+            return client.send(request, limit, shape);
+        };
     }
 
     /**

@@ -1,6 +1,5 @@
 package io.doudou.app;
 
-import io.doudou.protocol.GrpcResponse;
 import io.doudou.fault.Malformed;
 import io.doudou.http.Access;
 import io.doudou.http.Attempt;
@@ -19,6 +18,7 @@ import io.doudou.http.socket.TimeLimit;
 import io.doudou.http.socket.Watchdog;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.http.wire.ScopeHeaders;
+import io.doudou.protocol.GrpcResponse;
 import io.doudou.registry.Node;
 import io.doudou.time.Ticker;
 
@@ -90,7 +90,11 @@ record InProcessClient(
         try (var watch = watchdog.watch(effectiveLimit)) {
             var response =
                     NestedCalls.run(
-                            service, request.name(), () -> GrpcResponse.Sender.without(() -> response(request, headers, body)));
+                            service,
+                            request.name(),
+                            () ->
+                                    GrpcResponse.Sender.without(
+                                            () -> response(request, headers, body)));
             if (watch.hasInterrupted() || effectiveLimit.leftNanos(ticker.nanos()) <= 0) {
                 close(response.body());
                 throw effectiveLimit.timeoutError(request.name() + " of " + label());

@@ -4,6 +4,7 @@ import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
 import io.doudou.figure.Metric;
 import io.doudou.http.HttpOptions;
+import io.doudou.http.Invocation;
 import io.doudou.http.Route;
 import io.doudou.http.client.Client;
 import io.doudou.http.client.Clients;
@@ -23,6 +24,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
@@ -39,6 +41,7 @@ final class Server implements Feature {
     private final Ticker ticker;
     private final Watchdog watchdog;
     private final Map<String, Client> clients = new ConcurrentHashMap<>();
+    private final Map<String, Set<String>> procedures = new ConcurrentHashMap<>();
 
     private volatile @Nullable Open open;
     private volatile Duration graceTimeout = Duration.ZERO;
@@ -72,6 +75,10 @@ final class Server implements Feature {
         var bytesMax = Clients.limits(plan.settings()).responseBytesMax();
         for (var routes : plan.services()) {
             var name = routes.service();
+            var served = procedures.computeIfAbsent(name, _ -> ConcurrentHashMap.newKeySet());
+            for (var route : routes.list()) {
+                route.procedure().ifPresent(each -> served.add(each.name()));
+            }
             if (Clients.fixedAddresses(name, plan.settings()).isEmpty()) {
                 clients.put(
                         name,
@@ -102,6 +109,14 @@ final class Server implements Feature {
     /** The client for calls that stay in the process; null if those of the service do not. */
     @Nullable Client client(String service) {
         return clients.get(service);
+    }
+
+    /**
+     * Whether a call is for another program that serves a part of the same {@code .proto} package.
+     */
+    boolean isServedElsewhere(String service, Invocation call) {
+        return !procedures.getOrDefault(service, Set.of()).contains(call.procedure())
+                && call.shapes().get().isFromProto();
     }
 
     /** Serves during the stop delay. The last responses close their connections cleanly. */

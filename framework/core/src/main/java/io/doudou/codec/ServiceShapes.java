@@ -1,5 +1,6 @@
 package io.doudou.codec;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.codec.MessageShape.Form;
 
@@ -21,6 +22,7 @@ import java.util.Optional;
 public final class ServiceShapes {
 
     private final String packageName;
+    private final boolean isFromProto;
     private final Map<String, MessageShape> messages;
     private final Map<String, EnumShape> enums;
     private final Map<String, ProcedureShape> procedures;
@@ -28,6 +30,7 @@ public final class ServiceShapes {
 
     private ServiceShapes(Builder from) {
         this.packageName = from.packageName;
+        this.isFromProto = from.isFromProto;
         this.messages = Collections.unmodifiableMap(from.messages);
         this.enums = Collections.unmodifiableMap(from.enums);
         this.procedures = Collections.unmodifiableMap(from.procedures);
@@ -50,6 +53,12 @@ public final class ServiceShapes {
 
     public String packageName() {
         return packageName;
+    }
+
+    /** See {@link Builder#fromProto}. */
+    @Experimental
+    public boolean isFromProto() {
+        return isFromProto;
     }
 
     /** In definition order. */
@@ -103,10 +112,21 @@ public final class ServiceShapes {
         private Form form = Form.RECORD;
         private String discriminator = "";
         private boolean isFromJava;
+        private boolean isFromProto;
         private boolean keepsUnknownFields;
 
         private Builder(String packageName) {
             this.packageName = packageName;
+        }
+
+        /**
+         * Marks the service as one of a {@code .proto} file: its gRPC paths have the package, whose
+         * other services may run in other programs under the same name.
+         */
+        @Experimental
+        public Builder fromProto() {
+            isFromProto = true;
+            return this;
         }
 
         /**

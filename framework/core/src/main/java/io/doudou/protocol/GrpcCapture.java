@@ -4,6 +4,7 @@ import io.doudou.api.Api;
 import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.call.HeaderList;
+import io.doudou.wellknown.Any;
 
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,9 @@ public final class GrpcCapture {
     private static final ScopedValue<GrpcCapture> CURRENT = ScopedValue.newInstance();
 
     private volatile @Nullable Received received;
+
+    /** Creates a capture that has no response yet. */
+    public GrpcCapture() {}
 
     /** Runs code that calls a client on this thread. A stream may be read afterwards. */
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<R, X> work) throws X {
@@ -58,7 +62,7 @@ public final class GrpcCapture {
     }
 
     /** The details of the status, which is a part of the trailers. */
-    public List<GrpcDetail> details() {
+    public List<Any> details() {
         return received().details();
     }
 
@@ -81,7 +85,7 @@ public final class GrpcCapture {
 
         HeaderList trailers();
 
-        List<GrpcDetail> details();
+        List<Any> details();
 
         /** Tells this thread's capture, if any, of an attempt's response; empty until it comes. */
         static void report(Optional<Received> response) {

@@ -4,6 +4,7 @@ import io.doudou.api.Api;
 import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.call.HeaderList;
+import io.doudou.wellknown.Any;
 
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -45,7 +46,7 @@ public final class GrpcResponse {
 
     // Guarded by this.
     private final List<Entry> entries = new ArrayList<>();
-    private final List<GrpcDetail> details = new ArrayList<>();
+    private final List<Any> details = new ArrayList<>();
     private long bytes;
     private boolean hasBegun;
     private boolean hasEnded;
@@ -87,8 +88,8 @@ public final class GrpcResponse {
     }
 
     /** Adds a detail to the status that is sent if the call fails. */
-    public synchronized GrpcResponse addDetail(GrpcDetail detail) {
-        if (admits(Part.TRAILERS, detail.type(), detail.message().length * 4L / 3)) {
+    public synchronized GrpcResponse addDetail(Any detail) {
+        if (admits(Part.TRAILERS, detail.typeUrl(), detail.value().length * 4L / 3)) {
             details.add(detail);
         }
         return this;
@@ -165,10 +166,15 @@ public final class GrpcResponse {
 
         private final GrpcResponse response = new GrpcResponse();
 
+        /** Begins a response without additions. */
+        public Sender() {}
+
         /** Runs a method that is called in process, and must not add to its caller's response. */
         public static <R, X extends Throwable> R without(ScopedValue.CallableOp<R, X> method)
                 throws X {
-            return CURRENT.isBound() ? ScopedValue.where(CURRENT, NONE).call(method) : method.call();
+            return CURRENT.isBound()
+                    ? ScopedValue.where(CURRENT, NONE).call(method)
+                    : method.call();
         }
 
         /** Runs the method with this response as the current one. */
@@ -192,7 +198,7 @@ public final class GrpcResponse {
             }
         }
 
-        public List<GrpcDetail> details() {
+        public List<Any> details() {
             synchronized (response) {
                 return List.copyOf(response.details);
             }

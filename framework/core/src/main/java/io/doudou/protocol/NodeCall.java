@@ -1,5 +1,6 @@
 package io.doudou.protocol;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.broker.Message;
 import io.doudou.call.HeaderList;
@@ -31,6 +32,12 @@ public interface NodeCall {
 
     /** The messages of the procedure; empty if unknown, so that only JSON can be used. */
     Optional<ProcedureShape> shape();
+
+    /** The package in the service's {@code .proto} file, which may be ""; empty without a file. */
+    @Experimental
+    default Optional<String> protoPackage() {
+        return Optional.empty();
+    }
 
     /** The headers to send, such as those of the trace, in a new list. */
     HeaderList headers();

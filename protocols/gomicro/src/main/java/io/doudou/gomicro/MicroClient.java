@@ -58,7 +58,8 @@ final class MicroClient implements Protocol.Client {
         var isGoMicro = node.isHttp() || node.node().metadata().containsKey(SERVER);
         this.form = isGoMicro ? usual.ofOthers() : usual;
         this.layouts =
-                new LayoutNegotiation(procedure -> MicroHeaders.target(node.service(), procedure));
+                new LayoutNegotiation(
+                        call -> MicroHeaders.target(node.service(), call.procedure()));
     }
 
     @Override

@@ -2,8 +2,8 @@ package io.doudou.grpc;
 
 import io.doudou.call.HeaderList;
 import io.doudou.protocol.GrpcCapture;
-import io.doudou.protocol.GrpcDetail;
 import io.doudou.protocol.HttpResponse;
+import io.doudou.wellknown.Any;
 
 import java.util.List;
 
@@ -26,7 +26,7 @@ record CapturedResponse(HttpResponse response) implements GrpcCapture.Received {
     }
 
     @Override
-    public List<GrpcDetail> details() {
+    public List<Any> details() {
         return GrpcStatus.details(trailers());
     }
 

@@ -1,6 +1,5 @@
 package io.doudou.grpc;
 
-import io.doudou.protocol.GrpcCapture;
 import io.doudou.call.HeaderList;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.layout.Layout;
@@ -8,6 +7,7 @@ import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
 import io.doudou.protobuf.LayoutNegotiation;
 import io.doudou.protobuf.MessageForm;
+import io.doudou.protocol.GrpcCapture;
 import io.doudou.protocol.HttpResponse;
 import io.doudou.protocol.NodeCall;
 import io.doudou.protocol.Outcome;
@@ -51,7 +51,7 @@ final class GrpcClient implements Protocol.Client {
         var form = form(known.isPresent() && !isJson);
         var sent = known.orElse(MessageForm.JSON_SHAPE).request();
         var received = known.orElse(MessageForm.JSON_SHAPE).response();
-        var path = path(call.procedure());
+        var path = path(call);
         var headers = headers(call, form);
         if (!layout.isEmpty()) {
             headers.set(Layout.HEADER, layout);
@@ -73,8 +73,9 @@ final class GrpcClient implements Protocol.Client {
         }
     }
 
-    private String path(String procedure) {
-        return "/" + node.service() + "." + procedure.replace('.', '/');
+    private String path(NodeCall call) {
+        var prefix = call.protoPackage().orElse(node.service());
+        return "/" + prefix + (prefix.isEmpty() ? "" : ".") + call.procedure().replace('.', '/');
     }
 
     /** A node with another layout responds in JSON. */

@@ -1,6 +1,5 @@
 package io.doudou.grpc;
 
-import io.doudou.protocol.GrpcResponse;
 import io.doudou.call.HeaderList;
 import io.doudou.codec.Codec;
 import io.doudou.codec.MessageShape;
@@ -10,6 +9,7 @@ import io.doudou.protobuf.CallerLayout;
 import io.doudou.protobuf.MessageForm;
 import io.doudou.protocol.Call;
 import io.doudou.protocol.CallMetadata;
+import io.doudou.protocol.GrpcResponse;
 import io.doudou.protocol.Head;
 import io.doudou.protocol.Incoming;
 import io.doudou.protocol.Outcome;
@@ -190,7 +190,9 @@ final class GrpcServer implements Protocol.Server {
 
     private Reply reply(
             Head head,
-MessageForm form, ProcedureShape shape, GrpcResponse.Sender sender,
+            MessageForm form,
+            ProcedureShape shape,
+            GrpcResponse.Sender sender,
             Outcome outcome) {
         return switch (outcome) {
             case Outcome.Done done ->
@@ -202,11 +204,13 @@ MessageForm form, ProcedureShape shape, GrpcResponse.Sender sender,
             case Outcome.Streaming streaming ->
                     new Reply.Streaming(
                             200,
-                            sender.headers(responseHeaders(form.contentType(), streaming.headers())),
+                            sender.headers(
+                                    responseHeaders(form.contentType(), streaming.headers())),
                             new ResponseMessages(
                                     streaming.values(),
                                     json -> message(form, shape, Value.json(json)),
-                                    () -> sender.trailers(GrpcStatus.OK), fault -> failure(head, fault, sender)));
+                                    () -> sender.trailers(GrpcStatus.OK),
+                                    fault -> failure(head, fault, sender)));
             case Outcome.Failed failed -> failed(head, failed, sender);
         };
     }
@@ -242,8 +246,8 @@ MessageForm form, ProcedureShape shape, GrpcResponse.Sender sender,
     }
 
     private HeaderList failure(Head head, Fault fault, GrpcResponse.Sender sender) {
-var procedure = procedure(head.target());
-var service = procedure == null ? "" : procedure.service();
+        var procedure = procedure(head.target());
+        var service = procedure == null ? "" : procedure.service();
         var isMicro = head.headers().get(MICRO_CONTENT_TYPE) != null;
         return sender.trailers(GrpcStatus.failed(service, fault, isMicro, sender.details()));
     }

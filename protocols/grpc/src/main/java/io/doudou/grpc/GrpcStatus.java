@@ -1,13 +1,13 @@
 package io.doudou.grpc;
 
-import io.doudou.protocol.GrpcDetail;
-import io.doudou.fault.GrpcCode;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
+import io.doudou.fault.GrpcCode;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Problem;
 import io.doudou.protobuf.MicroError;
 import io.doudou.protobuf.ProtoFields;
+import io.doudou.wellknown.Any;
 
 import org.jspecify.annotations.Nullable;
 
@@ -68,12 +68,12 @@ final class GrpcStatus {
      *     their error in the message
      * @param added the method's own details
      */
-    static HeaderList failed(String service, Fault fault, boolean isMicro, List<GrpcDetail> added) {
+    static HeaderList failed(String service, Fault fault, boolean isMicro, List<Any> added) {
         var error = MicroError.of(service, fault);
         var text = isMicro ? error.json() : truncated(fault.detail());
         var code = GrpcCode.of(fault).number();
         var details = new ProtoFields().number(1, code).text(2, text);
-        added.forEach(each -> details.message(3, any(each.type(), each.message())));
+        added.forEach(each -> details.message(3, any(each)));
         details.message(3, any(MICRO_ERROR, micro(error)));
         details.message(3, any(ERROR_INFO, info(service, fault)));
         if (!fault.problems().isEmpty()) {
@@ -89,11 +89,11 @@ final class GrpcStatus {
     }
 
     private static ProtoFields any(String type, ProtoFields value) {
-        return any(type, value.toBytes());
+        return any(new Any(TYPES + type, value.toBytes()));
     }
 
-    private static ProtoFields any(String type, byte[] value) {
-        return new ProtoFields().text(1, TYPES + type).bytes(2, value);
+    private static ProtoFields any(Any detail) {
+        return new ProtoFields().text(1, detail.typeUrl()).bytes(2, detail.value());
     }
 
     private static ProtoFields micro(MicroError error) {
@@ -145,7 +145,7 @@ final class GrpcStatus {
         var known = GrpcCode.of(code).number() == code ? GrpcCode.of(code) : GrpcCode.INTERNAL;
         var status = new GrpcStatus(known, message == null ? "" : decoded(message));
         try {
-            details(trailers).forEach(each -> status.detail(each.type(), each.message()));
+            details(trailers).forEach(each -> status.detail(each.typeName(), each.value()));
         } catch (Malformed | IllegalArgumentException broken) {
             // Code and message remain.
             status.problems.clear();
@@ -158,9 +158,9 @@ final class GrpcStatus {
      *
      * @throws Malformed when they are invalid
      */
-    static List<GrpcDetail> details(HeaderList trailers) {
+    static List<Any> details(HeaderList trailers) {
         var header = trailers.get(DETAILS);
-        var all = new ArrayList<GrpcDetail>();
+        var all = new ArrayList<Any>();
         try {
             ProtoFields.read(
                     Base64.getDecoder().decode(header == null ? "" : header.replace("=", "")),
@@ -175,10 +175,9 @@ final class GrpcStatus {
         return List.copyOf(all);
     }
 
-    private static GrpcDetail detail(byte[] any) {
+    private static Any detail(byte[] any) {
         var fields = firstTwo(any);
-        var url = text(fields[0]);
-        return new GrpcDetail(url.substring(url.lastIndexOf('/') + 1), fields[1]);
+        return new Any(text(fields[0]), fields[1]);
     }
 
     private void detail(String type, byte[] value) {
@@ -234,7 +233,10 @@ final class GrpcStatus {
             return micro.fault();
         }
         var name = reason.isEmpty() ? "http." + status : reason;
-        var fault = status == code.status() ? code.fault(name, message) : new Fault(status, name, message);
+        var fault =
+                status == code.status()
+                        ? code.fault(name, message)
+                        : new Fault(status, name, message);
         if (reason.isEmpty() && !id.isEmpty()) {
             fault = fault.with("id", id);
         }

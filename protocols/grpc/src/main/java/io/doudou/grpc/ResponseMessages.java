@@ -1,6 +1,5 @@
 package io.doudou.grpc;
 
-import java.util.function.Supplier;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.protocol.Reply;
@@ -9,6 +8,7 @@ import io.doudou.stream.Source;
 import org.jspecify.annotations.Nullable;
 
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** The messages that a method streams, and the status of the call after them. */
@@ -29,11 +29,12 @@ final class ResponseMessages implements Reply.Pieces {
      */
     ResponseMessages(
             Source<byte[]> values,
-            UnaryOperator<byte[]> encoder, Supplier<HeaderList> success,
+            UnaryOperator<byte[]> encoder,
+            Supplier<HeaderList> success,
             Function<Fault, HeaderList> toTrailers) {
         this.values = values;
         this.encoder = encoder;
-this.success = success;
+        this.success = success;
         this.toTrailers = toTrailers;
     }
 

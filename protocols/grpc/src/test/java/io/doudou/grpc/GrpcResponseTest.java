@@ -18,9 +18,9 @@ import io.doudou.http.Response;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.protocol.GrpcCapture;
-import io.doudou.protocol.GrpcDetail;
 import io.doudou.protocol.GrpcResponse;
 import io.doudou.stream.Source;
+import io.doudou.wellknown.Any;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -33,6 +33,7 @@ import java.util.concurrent.CountDownLatch;
 class GrpcResponseTest {
 
     private static final byte[] BYTES = {10, 2, 8, 3};
+    private static final Any RETRY = new Any("type.googleapis.com/google.rpc.RetryInfo", BYTES);
 
     @AutoClose private final Opened opened = new Opened();
 
@@ -57,7 +58,8 @@ class GrpcResponseTest {
     }
 
     private Response relay(Request request) {
-        return Response.json(TEXTS, server.client("depot").json(call("Send", code(request)), TEXTS));
+        return Response.json(
+                TEXTS, server.client("depot").json(call("Send", code(request)), TEXTS));
     }
 
     private Response flood(Request request) {
@@ -85,7 +87,7 @@ class GrpcResponseTest {
     private static void end(GrpcResponse response, String code) {
         response.addTrailer("x-cost", "7").addTrailer("x-cost", "8").addTrailer("x-bin", BYTES);
         if (!code.isEmpty()) {
-            response.addDetail(new GrpcDetail("google.rpc.RetryInfo", BYTES));
+            response.addDetail(RETRY);
             throw fault(GrpcCode.valueOf(code));
         }
     }
@@ -125,13 +127,12 @@ class GrpcResponseTest {
         for (var code : GrpcCode.values()) {
             var fault = catchThrowableOfType(Fault.class, () -> captured("Send", code.name()));
             // The status comes from go-micro's error, which has 408 for a timeout.
-var status = code == GrpcCode.DEADLINE_EXCEEDED ? 408 : code.status();
-assertThat(fault).isEqualTo(fault(code).withStatus(status));
+            var status = code == GrpcCode.DEADLINE_EXCEEDED ? 408 : code.status();
+            assertThat(fault).isEqualTo(fault(code).withStatus(status));
             assertThat(GrpcCode.of(fault)).isEqualTo(code);
             assertThat(capture.trailers().get("grpc-status")).isEqualTo("" + code.number());
             assertMetadataArrived();
-            assertThat(capture.details().getFirst().type()).isEqualTo("google.rpc.RetryInfo");
-            assertThat(capture.details().getFirst().message()).isEqualTo(BYTES);
+            assertThat(capture.details()).startsWith(RETRY);
         }
     }
 

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
 
 /**
  * Agrees with one node on how to read the messages of its procedures. Thread-safe.
@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
  */
 public final class LayoutNegotiation {
 
-    private final UnaryOperator<String> targets;
+    private final Function<NodeCall, String> targets;
     private final Map<Key, Agreement> agreements = new ConcurrentHashMap<>();
 
     private record Key(String procedure, Layout layout) {}
@@ -36,9 +36,9 @@ public final class LayoutNegotiation {
     }
 
     /**
-     * @param targets returns the service and a procedure, as a request names them
+     * @param targets returns the service and the procedure of a call, as a request names them
      */
-    public LayoutNegotiation(UnaryOperator<String> targets) {
+    public LayoutNegotiation(Function<NodeCall, String> targets) {
         this.targets = targets;
     }
 
@@ -47,15 +47,15 @@ public final class LayoutNegotiation {
         var layout = call.shape().flatMap(Layout::of);
         return layout.isEmpty()
                 ? attempt.send("", false)
-                : agreement(new Key(call.procedure(), layout.get())).call(isRepeatable, attempt);
+                : agreement(call, layout.get()).call(isRepeatable, attempt);
     }
 
-    private Agreement agreement(Key key) {
+    private Agreement agreement(NodeCall call, Layout layout) {
+        var key = new Key(call.procedure(), layout);
         var known = agreements.get(key);
         return known != null
                 ? known
-                : agreements.computeIfAbsent(
-                        key, _ -> new Agreement(targets.apply(key.procedure()), key.layout()));
+                : agreements.computeIfAbsent(key, _ -> new Agreement(targets.apply(call), layout));
     }
 
     /** The state for one procedure. */

@@ -110,7 +110,16 @@ final class Names {
     static boolean isReversible(MethodDescriptor method) {
         return capitalised(method(method)).equals(method.getName())
                 && type(method.getService()).equals(method.getService().getName())
-                && !method.getFile().getPackage().isEmpty();
+                && !method.getFile().getPackage().isEmpty()
+                && hasFields(method.getService());
+    }
+
+    /** The processor knows a service of a {@code .proto} file by the numbers of its own fields. */
+    private static boolean hasFields(ServiceDescriptor service) {
+        return service.getMethods().stream()
+                .flatMap(each -> Stream.of(each.getInputType(), each.getOutputType()))
+                .filter(each -> !each.getFile().getPackage().equals("google.protobuf"))
+                .anyMatch(each -> !each.getFields().isEmpty());
     }
 
     static String component(FieldDescriptor field) {

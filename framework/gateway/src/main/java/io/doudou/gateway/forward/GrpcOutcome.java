@@ -1,7 +1,7 @@
 package io.doudou.gateway.forward;
 
-import io.doudou.fault.GrpcCode;
 import io.doudou.fault.Fault;
+import io.doudou.fault.GrpcCode;
 import io.doudou.http.socket.NodeResponse;
 
 import org.jspecify.annotations.Nullable;
@@ -29,6 +29,7 @@ final class GrpcOutcome {
             return null;
         }
         int number = code.matches("[0-9]{1,2}") ? Integer.parseInt(code) : 2;
-        return new Fault(GrpcCode.of(number).status(), "grpc." + number, "The service has ended the call.");
+        return new Fault(
+                GrpcCode.of(number).status(), "grpc." + number, "The service has ended the call.");
     }
 }

@@ -67,6 +67,12 @@ record AttemptedCall(
         return invocation().shape();
     }
 
+    @Override
+    public Optional<String> protoPackage() {
+        var shapes = invocation().shapes().get();
+        return shapes.isFromProto() ? Optional.of(shapes.packageName()) : Optional.empty();
+    }
+
     /** Validated, because a protocol may write the headers to a connection itself. */
     @Override
     public HeaderList headers() {

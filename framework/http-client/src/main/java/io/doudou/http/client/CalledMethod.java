@@ -2,7 +2,9 @@ package io.doudou.http.client;
 
 import io.doudou.http.retry.Breaker;
 import io.doudou.http.retry.MethodHealth;
+import io.doudou.registry.Endpoint;
 import io.doudou.registry.Node;
+import io.doudou.registry.Service;
 import io.doudou.selector.Selector;
 import io.doudou.time.Ticker;
 
@@ -15,6 +17,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keeps the candidates of one method, and renews them when the registry has a change. Thread-safe,
@@ -25,6 +28,7 @@ final class CalledMethod {
     private static final Logger LOG = System.getLogger(BalancedClient.class.getName());
 
     private final String procedure;
+    private final BooleanSupplier isFromProto;
     private final Peers peers;
     private final Balancing balancing;
     private final Selector ofSubset;
@@ -35,9 +39,16 @@ final class CalledMethod {
 
     /**
      * @param procedure the name under which nodes announce the method; empty if it has none
+     * @param isFromProto asked only when needed, because it loads the message descriptors
      */
-    CalledMethod(String procedure, Peers peers, Balancing balancing, Ticker ticker) {
+    CalledMethod(
+            String procedure,
+            BooleanSupplier isFromProto,
+            Peers peers,
+            Balancing balancing,
+            Ticker ticker) {
         this.procedure = procedure;
+        this.isFromProto = isFromProto;
         this.peers = peers;
         this.balancing = balancing;
         this.ofSubset = balancing.ofSubset().get();
@@ -70,7 +81,8 @@ final class CalledMethod {
 
     /**
      * Leaves out the nodes that announce only other methods, or are about to announce theirs. If
-     * all do, all stay: the method may have another name there, and the same route.
+     * all do, all stay: the method may have another name there, and the same route. But the nodes
+     * of a {@code .proto} package may serve quite different services.
      */
     private List<Node> withMethod(Peers.View view) {
 
@@ -88,13 +100,39 @@ final class CalledMethod {
         }
         if (!isAnnounced) {
             warnIfInterfaceIsAnnounced(view);
-            return view.nodes();
+            return lacking.isEmpty() || !isFromProto.getAsBoolean()
+                    ? view.nodes()
+                    : withInterface(view);
         }
         return view.nodes().stream().filter(node -> !lacking.contains(node.id())).toList();
     }
 
+    private List<Node> withInterface(Peers.View view) {
+        var possible = new HashSet<String>();
+        for (var version : view.versions()) {
+            version.nodes().stream()
+                    .filter(node -> mayHaveInterface(version, node))
+                    .forEach(node -> possible.add(node.id()));
+        }
+        return view.nodes().stream().filter(node -> possible.contains(node.id())).toList();
+    }
+
+    private boolean mayHaveInterface(Service version, Node node) {
+        var offered =
+                version.endpoints().stream()
+                        .map(Endpoint::name)
+                        .filter(name -> version.offers(node, name))
+                        .toList();
+        return offered.isEmpty() || offered.stream().anyMatch(name -> name.startsWith(prefix()));
+    }
+
+    /** The interface with its dot. */
+    private String prefix() {
+        return procedure.substring(0, procedure.lastIndexOf('.') + 1);
+    }
+
     private void warnIfInterfaceIsAnnounced(Peers.View view) {
-        var prefix = procedure.substring(0, procedure.lastIndexOf('.') + 1);
+        var prefix = prefix();
         var endpoints = view.versions().stream().flatMap(version -> version.endpoints().stream());
         if (!view.nodes().isEmpty()
                 && endpoints.anyMatch(each -> each.name().startsWith(prefix))

@@ -1,12 +1,14 @@
 package io.doudou.http.client;
 
+import io.doudou.codec.ServiceShapes;
 import io.doudou.http.Invocation;
 import io.doudou.http.Outgoing;
 import io.doudou.time.Ticker;
 
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
 
 /** The methods of one service that a client has called. Thread-safe. */
 final class CalledMethods {
@@ -16,20 +18,26 @@ final class CalledMethods {
 
     private static final Key FURTHER = new Key("", "", "");
 
-    private final Function<Key, CalledMethod> create;
+    private final BiFunction<Key, BooleanSupplier, CalledMethod> create;
     private final Map<Key, CalledMethod> methods = new ConcurrentHashMap<>();
 
     CalledMethods(Peers peers, Balancing balancing, Ticker ticker) {
-        this.create = key -> new CalledMethod(key.procedure(), peers, balancing, ticker);
+        this.create =
+                (key, isFromProto) ->
+                        new CalledMethod(key.procedure(), isFromProto, peers, balancing, ticker);
     }
 
     CalledMethod of(Outgoing request) {
         var procedure = request.invocation().map(Invocation::procedure).orElse("");
         var key = new Key(request.method(), request.name(), procedure);
         var known = methods.get(key);
-        return known != null
-                ? known
-                : methods.computeIfAbsent(methods.size() < METHODS_MAX ? key : FURTHER, create);
+        if (known != null) {
+            return known;
+        }
+        var shapes = request.invocation().map(Invocation::shapes).orElse(ServiceShapes::none);
+        return methods.computeIfAbsent(
+                methods.size() < METHODS_MAX ? key : FURTHER,
+                each -> create.apply(each, () -> shapes.get().isFromProto()));
     }
 
     private record Key(String verb, String name, String procedure) {}

@@ -86,19 +86,25 @@ record ChoiceStep(BreakerStep next) {
     }
 
     private static Failed noNode(String service, Candidates all) {
-        var failure = new Unreachable(reason(service, all.nodes(), all.view().known()));
+        var failure = new Unreachable(reason(service, all));
         // The failure concerns no single node.
         failure.initOrigin(service, "");
         return new Failed(Verdict.NONE, false, failure);
     }
 
-    private static String reason(String service, List<Node> nodes, int known) {
+    private static String reason(String service, Candidates all) {
+        var nodes = all.nodes();
+        var known = all.view().known();
         if (!nodes.isEmpty()) {
             return "all nodes of %s have failed repeatedly, and %s calls already wait for a response of each: %s"
                     .formatted(
                             service,
                             Breaker.BYPASS_CALLS_MAX,
                             nodes.stream().map(Node::address).toList());
+        }
+        if (!all.view().nodes().isEmpty()) {
+            return "no node of %s serves this method: start the program that does"
+                    .formatted(service);
         }
         return known == 0
                 ? "no node of %s is known: start one, or set %s=http://host:port"

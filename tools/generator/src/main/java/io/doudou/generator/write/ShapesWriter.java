@@ -105,6 +105,11 @@ final class ShapesWriter {
                                         : "var shapes = $T.of($S)",
                                 ModuleClasses.SERVICE_SHAPES,
                                 packageName());
+        if (shapes.isFromProto()
+                || service.methods().stream()
+                        .anyMatch(each -> !each.settings().rpcName().isEmpty())) {
+            code.addStatement("shapes.fromProto()");
+        }
         statements.forEach(each -> code.addStatement("$L", each));
         return code.addStatement("return shapes.build()").build();
     }
