@@ -8,6 +8,7 @@ import io.doudou.generator.read.Comments;
 import io.doudou.generator.read.ElementOrigin;
 import io.doudou.generator.read.ImplementationReader;
 import io.doudou.generator.read.ModelReader;
+import io.doudou.generator.read.PackedReader;
 import io.doudou.generator.read.ServiceReader;
 import io.doudou.generator.read.TableReader;
 import io.doudou.generator.read.TopicsReader;
@@ -63,7 +64,7 @@ public final class DoudouProcessor extends AbstractProcessor {
     private static final String TABLE = "jakarta.persistence.Table";
 
     private static final Set<String> HANDLED_ANNOTATIONS =
-            Set.of(SERVICE, TOPIC, TABLE, BuildableRecords.ANNOTATION);
+            Set.of(SERVICE, TOPIC, TABLE, BuildableRecords.ANNOTATION, PackedReader.PACKED);
 
     /** The superclass of generated DAOs. If it is not on the class path, no DAO is generated. */
     private static final String DAO = "io.doudou.data.Dao";
@@ -183,7 +184,9 @@ public final class DoudouProcessor extends AbstractProcessor {
             if (isBuildable && !processBuildable(type, isLastRound)) {
                 return;
             }
-            if (isService(type)) {
+            if (PackedReader.appliesTo(type)) {
+                processPacked(type, options, isLastRound);
+            } else if (isService(type)) {
                 processService(type, options, isLastRound);
             } else if (hasAnnotation(type, TABLE)) {
                 processTable(type, options, isLastRound);
@@ -267,6 +270,16 @@ public final class DoudouProcessor extends AbstractProcessor {
             if (shapes.isPresent()) {
                 writeSources(javaWriter(type).write(topics, shapes.get()), type);
             }
+        }
+    }
+
+    private void processPacked(TypeElement type, Options options, boolean isLastRound)
+            throws IOException {
+        var reader = new PackedReader(elements(), options, Comments.of(processingEnv));
+        var packed = reader.read(type);
+        if (!defers(reader, type, isLastRound) && reportAll(reader, List.of(), type)) {
+            writeSources(
+                    javaWriter(type).writePacked(packed, ShapesReader.read(packed).sorted()), type);
         }
     }
 

@@ -10,7 +10,7 @@ import javax.lang.model.util.Elements;
 
 /** Reads one annotated type into the model, and collects its problems. Single-use. */
 public abstract sealed class ModelReader
-        permits ImplementationReader, ServiceReader, TableReader, TopicsReader {
+        permits ImplementationReader, PackedReader, ServiceReader, TableReader, TopicsReader {
 
     final ReaderContext reading;
     final DeclarationReader declarations;

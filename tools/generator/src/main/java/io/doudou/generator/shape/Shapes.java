@@ -3,6 +3,7 @@ package io.doudou.generator.shape;
 import io.doudou.codec.MessageShape.Form;
 import io.doudou.generator.model.Method;
 
+import java.util.Comparator;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
@@ -44,6 +45,17 @@ public record Shapes(
         return messages.stream().flatMap(each -> each.fields().stream()).noneMatch(Field::isFixed);
     }
 
+    /**
+     * A copy in the order of the numbers, for types that have all theirs from {@code .proto} files.
+     */
+    public Shapes sorted() {
+        return new Shapes(
+                enums.stream().map(EnumDescriptor::sorted).toList(),
+                messages.stream().map(Message::sorted).toList(),
+                procedures,
+                topics);
+    }
+
     /** A copy with renamed messages and enums. */
     Shapes renamed(UnaryOperator<String> names) {
         return new Shapes(
@@ -66,6 +78,15 @@ public record Shapes(
         public EnumDescriptor {
             list = List.copyOf(list);
             removed = List.copyOf(removed);
+        }
+
+        private EnumDescriptor sorted() {
+            return new EnumDescriptor(
+                    name,
+                    owner,
+                    doc,
+                    list.stream().sorted(Comparator.comparingInt(Constant::number)).toList(),
+                    removed);
         }
 
         EnumDescriptor renamed(UnaryOperator<String> names) {
@@ -97,6 +118,17 @@ public record Shapes(
             String doc,
             List<Field> fields,
             List<Removed> removed) {
+
+        private Message sorted() {
+            return new Message(
+                    name,
+                    owner,
+                    form,
+                    discriminator,
+                    doc,
+                    fields.stream().sorted(Comparator.comparingInt(Field::number)).toList(),
+                    removed);
+        }
 
         Message renamed(UnaryOperator<String> names) {
             return new Message(

@@ -71,6 +71,16 @@ public final class JavaWriter {
                 file(contract, new ShapesWriter(contract, shapes).write()));
     }
 
+    /** Generates the three files of an interface of {@code @Packed} messages. */
+    public List<SourceText> writePacked(Topics packed, Shapes shapes) {
+        var contract = packed.contract();
+        var names = new CodecNames(contract, shapes.messages());
+        return List.of(
+                file(contract, AnyTypesWriter.write(packed, names)),
+                file(contract, new CodecsWriter(contract, names).write()),
+                file(contract, new ShapesWriter(contract, shapes).write()));
+    }
+
     /** Generates the DAO and the jOOQ table of a record, and codecs if it has JSON columns. */
     public List<SourceText> write(Table table, ReleaseNumber defaults) {
         var contract = table.contract();
