@@ -55,6 +55,9 @@ final class JsonScalars {
 
     static <T> T scalar(JsonCursor cursor, Scalar<T> scalar) {
         cursor.beginValue();
+        if (JacksonForms.applyTo(cursor, scalar)) {
+            return JacksonForms.read(cursor, scalar);
+        }
         if (scalar == Scalar.BYTES && cursor.isAt(JsonToken.VALUE_NULL)) {
             return scalar.parse("");
         }

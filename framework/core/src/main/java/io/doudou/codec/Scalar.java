@@ -217,6 +217,24 @@ public final class Scalar<T> {
         return text instanceof Text.OfNumberedEnum<?>;
     }
 
+    /** The built-in type; {@code STRING} for enums and custom types. */
+    Plain plain() {
+        return text instanceof Text.OfPlain plain ? plain.type() : Plain.STRING;
+    }
+
+    boolean isClosedEnum() {
+        return text instanceof Text.OfEnum<?> || text instanceof Text.OfNamedEnum<?>;
+    }
+
+    /** The names of a closed enum's constants in their order; empty for other types. */
+    List<String> constants() {
+        return switch (text) {
+            case Text.OfEnum<?> each -> names(each.type());
+            case Text.OfNamedEnum<?> each -> List.copyOf(each.names().values());
+            default -> List.of();
+        };
+    }
+
     /** The constant for unknown names in a response; null if there is none. */
     @SuppressWarnings("unchecked") // The text is one of T.
     @Nullable T fallback() {

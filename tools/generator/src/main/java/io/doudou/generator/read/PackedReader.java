@@ -73,7 +73,7 @@ public final class PackedReader extends ModelReader {
             reading.reportError(
                     here,
                     "each method here returns a record from a .proto file: write"
-                        + " @Packed(\"shop.v1.Order\") Order order()");
+                            + " @Packed(\"shop.v1.Order\") Order order()");
         }
         var body = Parameter.body("message", use, here.origin());
         return new Topics.Topic(
