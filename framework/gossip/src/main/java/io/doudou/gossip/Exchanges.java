@@ -24,6 +24,12 @@ final class Exchanges {
     /** The number of changes that counts as a burst: more than fit into one packet. */
     private static final int BURST_CHANGES = 6;
 
+    /**
+     * In a large cluster a few joins are routine, and must not make all members exchange their
+     * tables at once.
+     */
+    private static final int MEMBERS_PER_BURST_JOIN = 100;
+
     /** How often in a row an exchange with one member is repeated at most. */
     private static final int ROUNDS_MAX = 3;
 
@@ -91,7 +97,8 @@ final class Exchanges {
     /** Called when a member joined. */
     void joined(long nowNanos) {
         joined++;
-        if (joined >= BURST_CHANGES && !burstTimer.isSet()) {
+        if (joined >= Math.max(BURST_CHANGES, parts.table.size() / MEMBERS_PER_BURST_JOIN)
+                && !burstTimer.isSet()) {
             long at = Math.max(nowNanos, lastNanos + gapNanos());
             parts.timers.set(burstTimer, at + random.nextLong(GAP_MIN_NANOS));
         }

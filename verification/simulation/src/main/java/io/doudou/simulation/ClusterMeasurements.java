@@ -95,6 +95,10 @@ final class ClusterMeasurements {
         world.network().loss = loss;
     }
 
+    World world() {
+        return world;
+    }
+
     Result measure() {
         var idle = idle();
         var crash = repeat(() -> gone(NodeProcess.State.ENDED));
@@ -161,7 +165,7 @@ final class ClusterMeasurements {
         return (world.nowNanos() - FORMING.toNanos()) / (double) SECOND;
     }
 
-    private double formAtOnce() {
+    double formAtOnce() {
         var states = new ArrayList<NodeState>();
         while (nodes < size) {
             var own = world.start("node-" + nodes++).membership().self();
@@ -183,7 +187,7 @@ final class ClusterMeasurements {
         return world.members().stream().allMatch(each -> each.membership().stats().alive() == size);
     }
 
-    private NodeProcess start() {
+    NodeProcess start() {
         var others = world.members();
         var process = world.start("node-" + nodes++);
         if (!others.isEmpty()) {
