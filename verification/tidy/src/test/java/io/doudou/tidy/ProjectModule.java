@@ -51,7 +51,8 @@ record ProjectModule(
                             "stream",
                             "task",
                             "time",
-                            "transport")
+                            "transport",
+                            "wellknown")
                     .with(JACKSON);
 
     static final ProjectModule GOSSIP = onCore("gossip");
