@@ -124,6 +124,53 @@ class BelowPrefixTest {
         assertThat(receivedHead()).contains("Bearer theirs").doesNotContain(KEY, "Filtered");
     }
 
+    @Test
+    void aHeaderOfAFilterCannotBeSentInAnotherSpelling() throws Exception {
+        var gateway =
+                gateway("/a=" + node(RawNode.ok("1")), Map.of())
+                        .filter(
+                                (request, next) ->
+                                        next.handle(
+                                                request.with("X-User", "guest").without("X-Admin")))
+                        .filter(
+                                (request, next) ->
+                                        next.handle(
+                                                request.with("shop_id", "7")
+                                                        .with("new_name", "1")
+                                                        .without("New-Name")
+                                                        .without("X_Kept")));
+
+        client(gateway)
+                .get(
+                        "/a/x",
+                        "X-User: guest",
+                        "X_User: forged",
+                        "x.admin: forged",
+                        "Shop-Id: forged",
+                        "X-Kept: 2",
+                        "X_Other: 3");
+
+        assertThat(receivedHead())
+                .contains("X-User: guest", "shop_id: 7", "new_name: 1", "X-Kept: 2", "X_Other: 3")
+                .doesNotContain("forged");
+    }
+
+    @Test
+    void anotherSpellingDoesNotAvoidTheLimitOfALongerPrefix() throws Exception {
+        var prefixes =
+                "/a=%s, /a/login=%<s/login, /a/other=%s"
+                        .formatted(node(RawNode.ok("1")), node(RawNode.ok("2")));
+        var client = client(gateway(prefixes, Map.of("GDD_RATE_ROUTES", "* /a/login/*=1/h")));
+
+        assertThat(client.get("/a/login").status()).isEqualTo(200);
+        assertThat(client.get("/a/login").status()).isEqualTo(429);
+        for (var path : List.of("%6cogin", "LOGIN", "login;x", "login%2Fx", ";/login")) {
+            assertThat(client.get("/a/" + path).status()).as(path).isEqualTo(404);
+        }
+        assertThat(client.get("/a/Logins").text()).isEqualTo("1");
+        assertThat(client.get("/a/Other").text()).isEqualTo("1");
+    }
+
     private static Map<String, String> keyIn(String place) {
         return Map.of(
                 "GDD_LOGIN_API_KEYS", "shop:" + KEY + ":reader", "GDD_LOGIN_API_KEY_IN", place);

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -55,6 +56,17 @@ public final class CheckedFilter implements Filter {
     public static List<String> changed(Request request) {
         var names = FieldList.of(request.headers()).get(CHANGED);
         return names == null ? List.of() : List.of(names.split(",", -1));
+    }
+
+    /**
+     * The headers that filters have set or removed, even if that changed nothing; in lower case.
+     */
+    public static Set<String> decided(Request request) {
+        var names = new TreeSet<>(changed(request));
+        for (var it = FieldList.of(request.headers()).decided; it != null; it = it.earlier()) {
+            names.add(it.name().toLowerCase(Locale.ROOT));
+        }
+        return names;
     }
 
     /** Whether {@link #CHANGED} lists a header. */

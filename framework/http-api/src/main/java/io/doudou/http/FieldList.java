@@ -22,6 +22,11 @@ public final class FieldList extends HeaderList implements Headers {
     /** Only the headers of a received request have one. */
     @Nullable RequestEnd end;
 
+    /** The names given to {@code Request.with} and {@code without}, the latest first. */
+    @Nullable Decided decided;
+
+    record Decided(String name, @Nullable Decided earlier) {}
+
     /** Creates an empty list. */
     public FieldList() {}
 
@@ -59,6 +64,7 @@ public final class FieldList extends HeaderList implements Headers {
         var copy = new FieldList((HeaderList) this);
         copy.certificate = certificate;
         copy.end = end;
+        copy.decided = decided;
         return copy;
     }
 

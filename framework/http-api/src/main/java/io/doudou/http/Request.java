@@ -148,6 +148,7 @@ public record Request(
         HeaderSyntax.checkValue(header, value);
         var more = FieldList.of(headers).copy();
         more.set(header, value);
+        more.decided = new FieldList.Decided(header, more.decided);
         return copy(query, more);
     }
 
@@ -155,6 +156,7 @@ public record Request(
     public Request without(String header) {
         var fewer = FieldList.of(headers).copy();
         fewer.remove(header);
+        fewer.decided = new FieldList.Decided(header, fewer.decided);
         return copy(query, fewer);
     }
 

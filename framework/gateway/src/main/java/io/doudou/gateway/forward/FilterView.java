@@ -15,6 +15,7 @@ import io.doudou.protocol.Head;
 import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -173,8 +174,28 @@ record FilterView(Head head, Kind kind, Route route, Request shown) {
                 values.forEach(value -> forService.add(name, value));
             }
         }
+        removeOtherSpellings(passed, forService);
         if (kind != Kind.GRPC) {
             forService.remove(CheckedFilter.CHANGED);
+        }
+    }
+
+    /** Some servers would take a client's {@code X_User} for a filter's {@code X-User}. */
+    private static void removeOtherSpellings(Request passed, FieldList forService) {
+        var headers = FieldList.of(passed.headers());
+        var decided = CheckedFilter.decided(passed);
+        for (var name : decided) {
+            var usual = NameSet.withHyphens(name);
+            // A filter that removes an unusual spelling means only that one.
+            if (usual.equals(name) || headers.get(name) != null) {
+                for (int i = 0; i < headers.count(); i++) {
+                    var other = headers.name(i);
+                    if (NameSet.isSpelling(other, usual)
+                            && !decided.contains(other.toLowerCase(Locale.ROOT))) {
+                        forService.remove(other);
+                    }
+                }
+            }
         }
     }
 

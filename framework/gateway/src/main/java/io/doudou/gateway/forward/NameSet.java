@@ -39,6 +39,18 @@ final class NameSet {
         return false;
     }
 
+    /** The name with a hyphen for any punctuation. */
+    static String withHyphens(String name) {
+        var usual = new StringBuilder();
+        name.chars().forEach(c -> usual.appendCodePoint(Character.isLetterOrDigit(c) ? c : '-'));
+        return usual.toString();
+    }
+
+    /** Whether a name is read as another, which is in lower case and has hyphens. */
+    static boolean isSpelling(String name, String usual) {
+        return name.length() == usual.length() && beginsWith(name, usual);
+    }
+
     private static boolean beginsWith(String name, String known) {
         for (int i = 0; i < known.length(); i++) {
             var c = name.charAt(i);

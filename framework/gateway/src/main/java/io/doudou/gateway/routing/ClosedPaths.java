@@ -59,6 +59,19 @@ final class ClosedPaths {
         return false;
     }
 
+    /** Whether a server may take a path for a prefix, or for one below it. */
+    static boolean mayBeBelow(String path, String prefix) {
+        return (lenient(path) + "/").startsWith(lenient(prefix) + "/");
+    }
+
+    private static String lenient(String path) {
+        return isPlain(path)
+                ? path
+                : "/"
+                        + String.join(
+                                "/", segments(path).stream().filter(it -> !it.isEmpty()).toList());
+    }
+
     /** Whether all servers read the path alike, as they do most paths. */
     private static boolean isPlain(String path) {
         for (int i = 0; i < path.length(); i++) {

@@ -112,6 +112,18 @@ record Prefix(String path, String service, String address, Set<Prefix.Word> word
         return path.isEmpty();
     }
 
+    /** Whether this prefix is below another that leads to the same service, or host and port. */
+    boolean isPartOf(Prefix outer) {
+        return path.length() > outer.path.length()
+                && outer.covers(path)
+                && server().equals(outer.server());
+    }
+
+    private String server() {
+        var slash = service.indexOf('/');
+        return slash < 0 ? service : service.substring(0, slash);
+    }
+
     /** Whether a path is this prefix or below it, exactly as it is spelled. */
     boolean covers(String other) {
         return other.startsWith(path)

@@ -3,6 +3,7 @@ package io.doudou.gateway.routing;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.gateway.forward.Kind;
+import io.doudou.http.dispatch.ForwardedMark;
 import io.doudou.http.dispatch.PathTree;
 import io.doudou.http.dispatch.Target;
 
@@ -100,16 +101,28 @@ final class RouteTable {
     private Routing route(String method, Target target, HeaderList headers, Kind kind) {
         var prefixed = prefixed(target.path());
         if (prefixed != null && !prefixed.prefix().isCatchAll()) {
-            return prefixed.route(method, target, kind, headers, dice);
+            return below(prefixed, method, target, kind, headers);
         }
         var announced = announced(method, target, headers, kind);
         if (announced != null) {
             return announced;
         }
         if (prefixed != null) {
-            return prefixed.route(method, target, kind, headers, dice);
+            return below(prefixed, method, target, kind, headers);
         }
         return kind == Kind.GRPC ? UNKNOWN : otherVerbs(target.path());
+    }
+
+    /** Another spelling of a longer prefix would avoid its limits and its closed paths. */
+    private Routing below(
+            PrefixRoute route, String method, Target target, Kind kind, HeaderList headers) {
+        for (var each : prefixes) {
+            if (each.prefix().isPartOf(route.prefix())
+                    && ClosedPaths.mayBeBelow(target.path(), each.prefix().path())) {
+                return new Routing.Refused(ForwardedMark.unknownRoute(), "");
+            }
+        }
+        return route.route(method, target, kind, headers, dice);
     }
 
     private @Nullable PrefixRoute prefixed(String path) {
