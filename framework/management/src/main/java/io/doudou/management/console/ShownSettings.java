@@ -21,6 +21,14 @@ public final class ShownSettings {
     /** A parameter of a URL, also in the forms of JDBC. */
     private static final Pattern PARAMETER = Pattern.compile("([?&;][\\w.-]+=)[^&]+");
 
+    /** The login of an address without a scheme, in a list. */
+    private static final Pattern BARE_LOGIN = Pattern.compile("(^|,)(?![^,]*://)[^,]+@");
+
+    /** A credential in a list of names and values, such as the fields of a token request. */
+    private static final Pattern SECRET_FIELD =
+            Pattern.compile(
+                    "(?i)((?:^|,)\\s*[\\w.-]*(?:secret|password|assertion|token|key)\\s*=)[^,]+");
+
     private ShownSettings() {}
 
     /** In the order of their keys. */
@@ -44,9 +52,13 @@ public final class ShownSettings {
         if (!value.isEmpty() && mayBeSecret(option)) {
             return Setting.MASK;
         }
-        return value.contains("://") || value.startsWith("jdbc:")
-                ? PARAMETER.matcher(value).replaceAll("$1" + Setting.MASK)
-                : value;
+        var text = SECRET_FIELD.matcher(value).replaceAll("$1" + Setting.MASK);
+        if (option.key().endsWith("_ADDRESS") && !option.isDeclaredNotSecret()) {
+            text = BARE_LOGIN.matcher(text).replaceAll("$1" + Setting.MASK + "@");
+        }
+        return text.contains("://") || text.startsWith("jdbc:")
+                ? PARAMETER.matcher(text).replaceAll("$1" + Setting.MASK)
+                : text;
     }
 
     private static boolean mayBeSecret(Option<?> option) {

@@ -6,6 +6,7 @@ import io.doudou.option.Option;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.List;
@@ -32,6 +33,21 @@ class ShownSettingsTest {
         assertThat(ShownSettings.of(settings, options).toString())
                 .contains("SHOP_STRIPE", "jdbc:postgresql://db/shop?password=******", "4711")
                 .doesNotContain("hidden");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "GDD_BROKER_ADDRESS | u:p@ss@a:1,b:2,nats://u:p@c | ******@a:1,b:2,nats://******@c",
+                "GDD_LOGIN_CLIENT_FIELDS | a=b, client_assertion=c | a=b, client_assertion=******",
+                "GDD_LOGIN_CLIENT_FIELDS | password=c,user=a@b | password=******,user=a@b"
+            })
+    void aCredentialInAListIsMasked(String key, String value, String shown) {
+        var settings = Nodes.settings(List.of(key + "=" + value));
+
+        assertThat(ShownSettings.of(settings, List.of(Option.text(key, ""))).getFirst().value())
+                .isEqualTo(shown);
     }
 
     @ParameterizedTest
