@@ -32,6 +32,26 @@ record DriverLimits(String url, Dialect dialect) {
         return properties;
     }
 
+    /** Limits the logins of a library that takes only a URL. */
+    static DatabaseAddress withLoginLimit(DatabaseAddress address) {
+        var limits = new DriverLimits(address.url());
+        var properties = limits.forLogin(new Properties());
+        var readLimit = properties.remove("socketTimeout");
+        if (limits.dialect == Dialect.MYSQL) {
+            limits.addSocketFactory(properties);
+        } else if (readLimit != null) {
+            properties.setProperty("loginTimeout", readLimit.toString());
+            properties.setProperty("tcpKeepAlive", "true");
+        }
+        var limited = address;
+        for (var name : properties.stringPropertyNames()) {
+            if (!limits.mentions(name)) {
+                limited = limited.withParameter(name + "=" + properties.getProperty(name));
+            }
+        }
+        return limited;
+    }
+
     /** Lifts the limit on reads, which would cut off long statements. */
     Connection endLogin(Connection connection) throws SQLException {
         if (limitsReadsOfLogin()) {

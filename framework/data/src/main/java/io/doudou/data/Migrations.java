@@ -101,7 +101,7 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
 
     private Map<String, String> settings(boolean checksNames) {
         var settings = new HashMap<String, String>();
-        settings.put("flyway.url", flywayAddress().url());
+        settings.put("flyway.url", DriverLimits.withLoginLimit(flywayAddress()).url());
         if (!address.user().isEmpty()) {
             settings.put("flyway.user", address.user());
             settings.put("flyway.password", address.password());
@@ -145,7 +145,8 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
     }
 
     private Connection connect() throws SQLException {
-        return DriverManager.getConnection(address.url(), address.credentials());
+        return DriverManager.getConnection(
+                DriverLimits.withLoginLimit(address).url(), address.credentials());
     }
 
     private boolean migrateAlone(Object flyway) throws ReflectiveOperationException {

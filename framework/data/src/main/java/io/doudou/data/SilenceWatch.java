@@ -65,8 +65,9 @@ final class SilenceWatch {
     private final AtomicLong opened = new AtomicLong();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
-    /** Used by the inquirer only. */
+    // Used by the inquirer only.
     private int secondsSinceQuestion;
+    private Optional<String> questionFailure = Optional.empty();
 
     SilenceWatch(DriverSource driver, Runnable renewPool, Workers workers, Ticker ticker) {
         this.driver = driver;
@@ -149,8 +150,15 @@ final class SilenceWatch {
             secondsSinceQuestion = 0;
             ask(waits);
         }
-        if (suspects().stream().anyMatch(it -> it.strikes() > 0)) {
+        report(suspects());
+    }
+
+    private void report(List<Wait> waits) {
+        if (waits.stream().anyMatch(it -> it.strikes() > 0)) {
             inquirer.hindered("a connection to the database has fallen silent");
+        } else if (!waits.isEmpty() && questionFailure.isPresent()) {
+            inquirer.hindered(
+                    "cannot ask the database about a long wait: " + questionFailure.get());
         } else {
             inquirer.recovered();
         }
@@ -173,12 +181,13 @@ final class SilenceWatch {
             for (var wait : waits) {
                 judge(wait, isInVain(wait, probe, hosts), "the server is not working for it");
             }
+            questionFailure = Optional.empty();
             terminateOrphans(probe);
         } catch (SQLException failure) {
             // A refusal, as for too many connections, says nothing about those that are open.
             boolean isDead = failure instanceof DriverSource.NoResponse && transfers == transfers();
             waits.forEach(wait -> judge(wait, isDead, "the server responds to no login"));
-            LOG.log(Level.DEBUG, "could not ask the database about a long wait", failure);
+            questionFailure = Optional.of(String.valueOf(failure.getMessage()));
         }
     }
 

@@ -16,8 +16,11 @@ import org.postgresql.PGConnection;
 
 import java.nio.file.Path;
 import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.function.BiConsumer;
@@ -38,6 +41,8 @@ class SilentConnectionsTest {
                     on(dialect, "", SilentConnectionsTest::aSilentTransactionEndsAndFreesItsLocks));
             cases.add(on(dialect, "", SilentConnectionsTest::aLongStatementGoesOn));
             cases.add(on(dialect, "", SilentConnectionsTest::aSilentLoginIsRepeated));
+            cases.add(on(dialect, "", SilentConnectionsTest::aSilentLoginOfMigrationsEnds));
+            cases.add(on(dialect, "", SilentConnectionsTest::aLongMigrationGoesOn));
             cases.add(on(dialect, "&socketTimeout=0", SilentConnectionsTest::aTimeoutHolds));
         }
         cases.add(on(POSTGRES, "", SilentConnectionsTest::aListenerGoesOn));
@@ -119,6 +124,45 @@ class SilentConnectionsTest {
         }
     }
 
+    private static void aSilentLoginOfMigrationsEnds(Relay relay, Database database) {
+        execute(database, "select 1");
+        relay.leadTo();
+        assertThatExceptionOfType(SQLException.class)
+                .isThrownBy(() -> connectAsFlyway(relay).close());
+    }
+
+    private static void aLongMigrationGoesOn(Relay relay, Database database) {
+        try (var connection = connectAsFlyway(relay);
+                var statement = connection.createStatement()) {
+            statement.execute(sleeping(database, LONG_SECONDS));
+        } catch (SQLException failure) {
+            throw new AssertionError(failure);
+        }
+    }
+
+    private static Connection connectAsFlyway(Relay relay) throws SQLException {
+        return DriverManager.getConnection(
+                DriverLimits.withLoginLimit(new DatabaseAddress(relay.url(), "", "")).url());
+    }
+
+    @Test
+    @Tag("long")
+    void aLongStatementGoesOnBehindALoadBalancer() throws Exception {
+        try (var first = DatabaseServer.postgres();
+                var second = DatabaseServer.postgres();
+                var relay = new Relay(first.newDatabase())) {
+            second.newDatabase();
+            relay.leadTo(first.port(), second.port());
+            try (var database = open(relay.url(), 4)) {
+                eventually(() -> relay.accepted() >= 4);
+                relay.leadTo(second.port());
+                Callable<Integer> statement =
+                        () -> database.jooq().fetch(sleeping(database, LONG_SECONDS)).size();
+                assertThat(Bounded.all(Collections.nCopies(4, statement))).containsOnly(1);
+            }
+        }
+    }
+
     @Test
     @Tag("long")
     void theSameHoldsWithWeakerEvidence(@TempDir Path first, @TempDir Path second)
@@ -179,10 +223,11 @@ class SilentConnectionsTest {
     }
 
     private static void sleep(Database database, int seconds) {
-        execute(
-                database,
-                "select %ssleep(%s)"
-                        .formatted(database.dialect() == POSTGRES ? "pg_" : "", seconds));
+        execute(database, sleeping(database, seconds));
+    }
+
+    private static String sleeping(Database database, int seconds) {
+        return "select %ssleep(%s)".formatted(database.dialect() == POSTGRES ? "pg_" : "", seconds);
     }
 
     static void execute(Database database, String sql) {
