@@ -12,11 +12,14 @@ import io.doudou.testkit.DatabaseServer;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 import java.sql.SQLException;
+import java.util.concurrent.TimeUnit;
 
 /** A read-only server is an outage for a program that writes, and none for one that reads. */
 @Tag("system")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class FailoverTest {
 
     private static final String WRITE = "insert into seat values (1)";

@@ -11,6 +11,7 @@ import io.doudou.testkit.DatabaseServer;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
 
@@ -23,10 +24,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /** Each wait for a silent server ends, and none for a server that works. */
 @Tag("system")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
 class SilentConnectionsTest {
 
     /** Longer than the limit of a login, and than a silent connection lasts. */

@@ -240,7 +240,11 @@ final class OutboxTable {
     /** Records outcomes after their round has ended. */
     void recordLate(List<Attempt> late) {
         var attempts = unsubscribed.note(late);
-        database.transaction(() -> recordOutcomes(attempts, true));
+        sql.transaction(
+                () -> {
+                    recordOutcomes(attempts, true);
+                    return true;
+                });
     }
 
     /** Hides events from other processes for a while; call again before the lease expires. */

@@ -25,6 +25,8 @@ public final class WatchedSocket extends Socket {
     /** Drivers poll with shorter timeouts. */
     private static final int REAL_TIMEOUT_MILLIS = 1000;
 
+    private static final int CLOSE_MILLIS = 100;
+
     /** By name, because their module is optional. A vanished host is noticed after a minute. */
     private static final Map<String, Integer> KEEPALIVE =
             Map.of("TCP_KEEPIDLE", 30, "TCP_KEEPINTERVAL", 10, "TCP_KEEPCOUNT", 3);
@@ -90,6 +92,13 @@ public final class WatchedSocket extends Socket {
         } catch (IOException closedAnyway) {
             // The waiting thread is woken in either case.
         }
+    }
+
+    /** TLS then waits for the server's last message, for a whole read timeout if that is silent. */
+    @Override
+    public void shutdownOutput() throws IOException {
+        super.shutdownOutput();
+        setSoTimeout(CLOSE_MILLIS);
     }
 
     @Override
