@@ -92,6 +92,7 @@ record ProjectModule(
                                     "org.jooq",
                                     "org.h2",
                                     "org.sqlite",
+                                    "com.mysql.cj",
                                     "com.zaxxer.hikari",
                                     "jakarta.persistence",
                                     "org.junit.jupiter.api.extension"),

@@ -90,11 +90,15 @@ final class CountingNode implements AutoCloseable {
     @Override
     public String toString() {
         var lines = process.log().lines().filter(line -> !line.matches("(accepted|handled|\t).*"));
-        return name + ":\n" + String.join("\n", lines.distinct().toList());
+        return "%s accepted %d and handled %d:\n"
+                        .formatted(name, said("accepted").size(), said("handled").size())
+                + String.join("\n", lines.distinct().toList());
     }
 
     /** Ends with the process that has started it. */
     record Program(Database database, Outbox outbox, String topic, Path folder, Random random) {
+
+        private static final int BACKLOG_MAX = 12;
 
         public static void main(String[] arguments) throws InterruptedException {
             var _ =
@@ -126,6 +130,7 @@ final class CountingNode implements AutoCloseable {
                 try {
                     lockIfAsked(number);
                     publish(name + "-" + number);
+                    pauseForBacklog();
                 } catch (DatabaseException failure) {
                     boolean isFinal =
                             failure instanceof StatementRefused
@@ -135,6 +140,20 @@ final class CountingNode implements AutoCloseable {
                 Ticker.system().sleep(Duration.ofMillis(random.nextInt(400)));
             }
             System.out.println("stopped " + name);
+        }
+
+        /** A busy machine gets fewer events, or it would never catch up. */
+        private void pauseForBacklog() throws InterruptedException {
+            var rows =
+                    "select count(*) + (select count(*) from doudou_outbox) from"
+                            + " doudou_outbox_delivery";
+            try {
+                if (new OutboxSql(database).number(rows).orElseThrow() > BACKLOG_MAX) {
+                    Ticker.system().sleep(Duration.ofSeconds(3));
+                }
+            } catch (StatementRefused missing) {
+                // The outbox creates the tables of its queues in the background.
+            }
         }
 
         private void publish(String text) {
