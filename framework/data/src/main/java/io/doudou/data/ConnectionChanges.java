@@ -68,6 +68,8 @@ final class ConnectionChanges {
             undoWith("reset " + dialect.quoted(name));
         } else if (name.equals(SessionSettings.SCHEMA)) {
             noteSchema(dialect);
+        } else if (name.equals(SessionSettings.TABLE_LOCKS)) {
+            undoWith("unlock tables");
         } else {
             // An embedded database may live in its only connection.
             needsClosing |= !dialect.isEmbedded();

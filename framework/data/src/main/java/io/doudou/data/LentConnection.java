@@ -246,7 +246,7 @@ final class LentConnection implements InvocationHandler {
     }
 
     private void noteChanges(String sql) throws SQLException {
-        for (var each : SqlScript.statements(sql, dialect())) {
+        for (var each : SessionSettings.statements(sql, dialect())) {
             transactions.changes().before(each, isNested());
         }
     }

@@ -111,9 +111,36 @@ record OutboxSchema(OutboxSql sql) {
         }
     }
 
+    /**
+     * The SQL name of an existing table with its schema, for transactions of the program, which may
+     * have chosen another schema.
+     */
+    String qualifiedName(RecordDescription table) {
+        var name = "[" + table.name() + "]";
+        var dialect = sql.database().dialect();
+        var query =
+                switch (dialect) {
+                    case POSTGRES ->
+                            "select nspname from pg_namespace where oid = (select relnamespace from pg_class where oid = to_regclass('%s'))"
+                                    .formatted(table.name());
+                    case MARIADB, MYSQL -> "select database()";
+                    case H2 -> "select current_schema";
+                    case SQLITE -> "select 'main'";
+                };
+        return sql.query(query, row -> dialect.quoted(row.getString(1)) + "." + name).stream()
+                // A proxy or H2's search path may find the table elsewhere.
+                .filter(this::isReadable)
+                .findFirst()
+                .orElse(name);
+    }
+
     boolean exists(RecordDescription table) {
+        return isReadable("[" + table.name() + "]");
+    }
+
+    private boolean isReadable(String name) {
         try {
-            sql.query("select [id] from [%s] where [id] = 0".formatted(table.name()), _ -> true);
+            sql.query("select [id] from %s where [id] = 0".formatted(name), _ -> true);
             return true;
         } catch (StatementRefused missing) {
             return false;

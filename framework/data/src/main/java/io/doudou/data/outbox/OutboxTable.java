@@ -51,6 +51,8 @@ final class OutboxTable {
     private final OutboxSql sql;
     private final Claims claims;
 
+    private volatile String qualifiedName = "[" + NAME + "]";
+
     OutboxTable(Database database, Ticker ticker) {
         this(database, Owner.NONE, ticker);
     }
@@ -82,6 +84,7 @@ final class OutboxTable {
         if (isMissing) {
             schema.create(OutboxSchema.EVENTS);
         }
+        qualifiedName = schema.qualifiedName(OutboxSchema.EVENTS);
         return isMissing;
     }
 
@@ -94,9 +97,10 @@ final class OutboxTable {
         var isOwned = !of.equals(Owner.NONE);
         sql.execute(
                 """
-                insert into [doudou_outbox] ([topic], [event_key], [message], [published_at],
+                insert into %s ([topic], [event_key], [message], [published_at],
                     [due_at], [attempts], [failure]) values (?, ?, ?, ?, ?, ?, ?)\
-                """,
+                """
+                        .formatted(qualifiedName),
                 topic,
                 key,
                 json,

@@ -34,6 +34,7 @@ final class ScheduledEvents implements AutoCloseable {
     private volatile Optional<String> refusal = Optional.empty();
 
     private volatile Instant nextLook = Instant.MAX;
+    private volatile String qualifiedName = "[" + NAME + "]";
 
     private record Row(long id, Owner owner, long dueAt) {
         Instant due() {
@@ -54,8 +55,10 @@ final class ScheduledEvents implements AutoCloseable {
 
     /** Creates the table if it is missing, and starts to move events. */
     void open() {
-        refusal = new OutboxSchema(sql).tryCreate(OutboxSchema.SCHEDULED);
+        var schema = new OutboxSchema(sql);
+        refusal = schema.tryCreate(OutboxSchema.SCHEDULED);
         if (refusal.isEmpty()) {
+            qualifiedName = schema.qualifiedName(OutboxSchema.SCHEDULED);
             loop.start();
         }
     }
@@ -71,9 +74,10 @@ final class ScheduledEvents implements AutoCloseable {
         }
         sql.execute(
                 """
-                insert into [doudou_outbox_scheduled] ([topic], [event_key], [message], [due_at])
+                insert into %s ([topic], [event_key], [message], [due_at])
                 values (?, ?, ?, ?)\
-                """,
+                """
+                        .formatted(qualifiedName),
                 topic,
                 key,
                 MessageColumn.write(message),
