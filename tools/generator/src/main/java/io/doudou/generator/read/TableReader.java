@@ -2,6 +2,7 @@ package io.doudou.generator.read;
 
 import static io.doudou.release.StricterRule.UNAPPLIED_TABLE_ATTRIBUTES;
 
+import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.InterfaceSettings;
 import io.doudou.generator.model.JavaName;
 import io.doudou.generator.model.Method;
@@ -166,6 +167,14 @@ public final class TableReader extends ModelReader {
                     "no column has the type "
                             + use.present().label()
                             + ": write a String, or a LocalDate for a month");
+        }
+        if (use.value().type() instanceof Type.EnumRef reference
+                && declarations.declaration(reference) instanceof Declaration.EnumType type
+                && type.isNumbered()) {
+            reading.reportError(
+                    here,
+                    "no column holds the unrecognized numbers of %1$s: write %1$s.Known, or an int for its number"
+                            .formatted(type.name()));
         }
         if (!use.value().type().isScalar()) {
             // The value is kept as JSON.
