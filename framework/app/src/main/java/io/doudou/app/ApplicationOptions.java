@@ -53,7 +53,10 @@ public final class ApplicationOptions {
     public static final Option<String> SERVICE_VERSION =
             Option.text("GDD_SERVICE_VERSION", "").orKey("MICRO_SERVER_VERSION");
 
-    /** The suffix of this node's id, after the service name; empty: a random one. */
+    /**
+     * The suffix of this node's id, after the service name (and a hash of the interfaces, if that
+     * name is a {@code .proto} package); empty: a random one.
+     */
     public static final Option<String> NODE_ID =
             Option.text("GDD_NODE_ID", "").orKey("MICRO_SERVER_ID");
 
