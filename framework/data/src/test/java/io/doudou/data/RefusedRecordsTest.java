@@ -50,6 +50,7 @@ class RefusedRecordsTest {
                     @Table record Wrong(@Id long id, @ManyToOne String user) {}           | @ManyToOne(targetEntity = User.class) long userId
                     @Table record Wrong(@Id long id, @Enumerated Thread.State state) {}   | enums are stored by name
                     @Table record Wrong(@Id long id, Object any) {}                       | Object
+                    @Table record Wrong(@Id long id, State state) { interface State extends io.doudou.codec.OpenEnum {} } | write State.Known
                     @Table record Wrong(@Id long id, @Embedded String text) {}            | only a record can be embedded
                     @Table record Wrong<T>(@Id long id) {}                                | must not have type parameters
                     @Table record Wrong(@Id @GeneratedValue String id) {}                 | generates only integers
