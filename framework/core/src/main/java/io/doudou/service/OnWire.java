@@ -24,8 +24,9 @@ public @interface OnWire {
 
     /**
      * The type in the {@code .proto} file, such as {@code sint32}, {@code
-     * google.protobuf.Timestamp} or {@code oneof}; empty for the Java type's default. It may begin
-     * with the label {@code required} or {@code unpacked}.
+     * google.protobuf.Timestamp} or {@code oneof}; empty for the Java type's default. A map's keys
+     * come first unless they are strings: {@code map<sint32> uint64}. It may begin with the label
+     * {@code required} or {@code unpacked}.
      */
     String type() default "";
 }

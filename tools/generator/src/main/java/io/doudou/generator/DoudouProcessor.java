@@ -333,6 +333,15 @@ public final class DoudouProcessor extends AbstractProcessor {
     /** Assigns the saved field numbers; empty after reporting a conflict or an unreadable file. */
     private Optional<Shapes> numbered(
             SectionReader.Described described, Shapes shapes, TypeElement type) throws IOException {
+        if (shapes.hasStrayWellKnownTypes()) {
+            processingEnv
+                    .getMessager()
+                    .printError(
+                            "the types of io.doudou.wellknown are for interfaces from .proto files:"
+                                + " write a record, or Object for any JSON",
+                            type);
+            return Optional.empty();
+        }
         try {
             var numbered = contract.add(described, shapes, type);
             numbered.problems().forEach(problem -> report(problem, type));

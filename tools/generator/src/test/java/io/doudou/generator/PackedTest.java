@@ -64,4 +64,22 @@ class PackedTest {
                 .asString()
                 .contains("returns a record from a .proto file");
     }
+
+    @Test
+    void anInterfaceOfPlainRecordsCannotHaveWellKnownTypes() throws Exception {
+        var shop =
+                """
+                package shop;
+                @io.doudou.service.Service public interface Shop {
+                    record Order(long id, io.doudou.wellknown.Struct more) {}
+                    void postOrder(Order order);
+                }
+                """;
+        var source = Files.writeString(output.resolve("Shop.java"), shop);
+
+        assertThat(Compilation.of(Compilation.Compiler.JAVAC, List.of(source), output).problems())
+                .singleElement()
+                .asString()
+                .contains("are for interfaces from .proto files");
+    }
 }

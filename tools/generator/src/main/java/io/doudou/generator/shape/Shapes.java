@@ -40,6 +40,19 @@ public record Shapes(
                 && own.stream().allMatch(Field::isFixed);
     }
 
+    /**
+     * Whether only well-known types keep it from being {@link #isFromJava}, and so from matching
+     * the fields of another version by name.
+     */
+    public boolean hasStrayWellKnownTypes() {
+        return !isFromJava()
+                && !isFromProto()
+                && messages.stream()
+                        .filter(each -> !each.isWellKnown())
+                        .flatMap(each -> each.fields().stream())
+                        .noneMatch(Field::isFixed);
+    }
+
     /** Whether no message was generated from a {@code .proto} file. */
     public boolean isFromJava() {
         return messages.stream().flatMap(each -> each.fields().stream()).noneMatch(Field::isFixed);
