@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 
 /**
- * {@code google.protobuf.Any}: the bytes of a message with the name of its type. {@link AnyType}
+ * {@code google.protobuf.Any}: the bytes of a message with the name of its type. {@code AnyType}
  * converts records.
  *
  * @param typeUrl such as {@code type.googleapis.com/shop.v1.Order}; it is never fetched

@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
 
 /**
  * Names a message that the program puts into an {@link Any} or takes out of one. For the method
- * {@code ErrorInfo errorInfo()} of the interface {@code Details}, the compiler generates the {@link
+ * {@code ErrorInfo errorInfo()} of the interface {@code Details}, the compiler generates the {@code
  * AnyType} {@code DetailsTypes.ERROR_INFO}.
  */
 @Api

@@ -338,7 +338,7 @@ public final class DoudouProcessor extends AbstractProcessor {
                     .getMessager()
                     .printError(
                             "the types of io.doudou.wellknown are for interfaces from .proto files:"
-                                + " write a record, or Object for any JSON",
+                                    + " write a record, or Object for any JSON",
                             type);
             return Optional.empty();
         }

@@ -3,9 +3,9 @@ package io.doudou.generator;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.codec.binary.AnyType;
 import io.doudou.fault.Fault;
 import io.doudou.wellknown.Any;
-import io.doudou.wellknown.AnyType;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

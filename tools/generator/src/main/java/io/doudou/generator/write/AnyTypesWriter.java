@@ -6,8 +6,8 @@ import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeSpec;
 
+import io.doudou.codec.binary.AnyType;
 import io.doudou.generator.model.Topics;
-import io.doudou.wellknown.AnyType;
 
 import javax.lang.model.element.Modifier;
 

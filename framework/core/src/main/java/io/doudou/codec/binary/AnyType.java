@@ -1,12 +1,13 @@
-package io.doudou.wellknown;
+package io.doudou.codec.binary;
 
 import io.doudou.api.Api;
 import io.doudou.api.Experimental;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.MessageShape;
-import io.doudou.codec.binary.Encodings;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Problems;
+import io.doudou.wellknown.Any;
+import io.doudou.wellknown.Packed;
 
 import java.util.Optional;
 
