@@ -28,6 +28,10 @@ public interface PlaceService {
 
     void getFile(Upload file); // ! a GET cannot upload the file file: serve the method with @Post
 
+    record Bare() {}
+
+    void getBare(Bare bare); // ! Bare has no components to send as query parameters: remove it, or serve the method with @Post
+
     void deleteDeep(
             Deep deep); // ! users cannot be sent as query parameters: serve the method with @Post
 

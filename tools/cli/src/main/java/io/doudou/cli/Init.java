@@ -2,8 +2,11 @@ package io.doudou.cli;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.JavaFile;
+import io.doudou.cli.project.Project;
+import io.doudou.cli.project.ProtoSources;
 import io.doudou.cli.scaffold.GatewayProject;
 import io.doudou.cli.scaffold.NewProject;
+import io.doudou.cli.scaffold.ProtoProject;
 import io.doudou.cli.scaffold.SingleFileProject;
 
 import picocli.CommandLine.Command;
@@ -64,7 +67,8 @@ final class Init implements Callable<Integer> {
     @Option(
             names = {"-f", "--from"},
             paramLabel = "FILE",
-            description = "Create the project from a single-file service or an OpenAPI document.")
+            description =
+                    "Create the project from a Java file, an OpenAPI document or a .proto file.")
     private Optional<Path> file = Optional.empty();
 
     @Option(names = "--gateway", description = "Create a gateway in place of a service.")
@@ -81,6 +85,9 @@ final class Init implements Callable<Integer> {
         }
         if (file.isPresent()) {
             var path = context.resolve(file.get().toString());
+            if (path.toString().endsWith(".proto")) {
+                return createFromProto(path);
+            }
             return file.get().toString().endsWith(".java")
                     ? createFromFile(path)
                     : createFromDocument(path);
@@ -108,6 +115,22 @@ final class Init implements Callable<Integer> {
         new DocumentProject(context, document)
                 .create(new NewProject(folder, packageName, database, type));
         return 0;
+    }
+
+    private int createFromProto(Path source) throws IOException {
+        if (database || type.isPresent()) {
+            throw Failure.usageError("--db and --type are not for a project --from a .proto file");
+        }
+        var served = new ProtoProject(source, Version.number());
+        var project = new NewProject(folder, packageName, false, type);
+        project.create(context.folder(), context.terminal(), context.shell(), served::files);
+        var root = context.resolve(folder).normalize();
+        var generated = new ProtoSources(Project.containing(root));
+        generated.update(context.shell(), context.terminal());
+        for (var each : served.code(project.names(context.folder()), generated.services())) {
+            NewProject.create(root, each, context.terminal());
+        }
+        return new Http(context.in(root)).call();
     }
 
     private void rejectDbAndType() {

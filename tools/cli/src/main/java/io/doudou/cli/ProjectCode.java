@@ -9,6 +9,7 @@ import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Maven;
 import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
+import io.doudou.cli.project.ProtoSources;
 import io.doudou.cli.project.SourceText;
 import io.doudou.cli.shell.Terminal;
 
@@ -16,6 +17,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.stream.Stream;
 
 /**
  * Compiles the sources of a project and writes files that changed: the common part of the commands
@@ -31,6 +33,7 @@ final class ProjectCode {
     ProjectCode(CommandContext context, Project project) {
         this.terminal = context.terminal();
         this.project = project;
+        new ProtoSources(project).update(context.shell(), terminal);
         this.classPath = jars(new Maven(context.shell()));
     }
 
@@ -47,8 +50,8 @@ final class ProjectCode {
 
     /** The sources of all modules. */
     List<SourceText> sources() {
-        return project.modules().stream()
-                .flatMap(module -> module.javaFiles().stream())
+        var written = project.modules().stream().flatMap(module -> module.javaFiles().stream());
+        return Stream.concat(written, new ProtoSources(project).files().stream())
                 .filter(file -> !file.endsWith("module-info.java"))
                 .map(SourceText::read)
                 .toList();

@@ -112,7 +112,7 @@ final class RoutePlan {
     }
 
     private HttpRoute route(MethodDescriptor method, List<HttpRule> rules) {
-        if (rules.size() == 1 && rules.get(0).isPlain() && !losesJsonNames(rules.get(0))) {
+        if (rules.size() == 1 && rules.get(0).isPlain() && !keepsRecord(rules.get(0))) {
             var verb = rules.get(0).verb();
             return new HttpRoute(
                     verb.charAt(0) + verb.substring(1).toLowerCase(Locale.ROOT),
@@ -132,12 +132,13 @@ final class RoutePlan {
         return new HttpRoute("Post", path.toString(), rules);
     }
 
-    /** Fields that become parameters would have their Java names in the query. */
-    private boolean losesJsonNames(HttpRule rule) {
-        return defaults == Defaults.SINCE_0_3
-                && !rule.variables().isEmpty()
-                && rule.method().getInputType().getFields().stream()
-                        .anyMatch(each -> !Names.component(each).equals(Names.jsonName(each)));
+    /**
+     * Fields as parameters would lose their JSON names and the unknown fields, and a new one would
+     * break callers.
+     */
+    private boolean keepsRecord(HttpRule rule) {
+        return defaults.keepsUnknownFields(rule.method().getInputType())
+                && !rule.variables().isEmpty();
     }
 
     /** A name that begins with Get or Delete sends the request in the query, where it must fit. */

@@ -10,6 +10,7 @@ import com.google.protobuf.Descriptors.ServiceDescriptor;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Writes one type of a {@code .proto} file as Java. Not thread-safe. */
 final class Writer {
@@ -241,7 +242,14 @@ final class Writer {
         if (!isSpread) {
             parameters.addAll(request(method));
         }
-        text.doc(comments.comment(method), docs);
+        var others =
+                route.rules().stream()
+                        .map(
+                                rule ->
+                                        "\n\nAlso served at `%s %s`."
+                                                .formatted(rule.verb(), rule.path()))
+                        .collect(Collectors.joining());
+        text.doc((comments.comment(method) + others).strip(), docs);
         if (Types.isOfJdk(method.getOutputType())) {
             text.line(
                     "@%s(\"%s\")"

@@ -74,6 +74,7 @@ class ForeignFilesTest {
 
     @Test
     void pathAndQueryFillTheRequest() throws Exception {
+        assertThat(send("GET", "/v1/tents/1?poles=2", "")).isEqualTo("200 {'id':1,'poles':2}");
         assertThat(
                         send(
                                 "GET",

@@ -173,7 +173,9 @@ public final class ServiceCode {
     /** The source folder of the module, which is above the folders of the package. */
     private static Path sourceFolder(Path file) {
         var folder = file;
-        while (folder.getParent() != null && !folder.endsWith(Path.of("src", "main", "java"))) {
+        while (folder.getParent() != null
+                && !folder.endsWith(Path.of("src", "main", "java"))
+                && !folder.endsWith("generated-sources")) {
             folder = folder.getParent();
         }
         return folder;

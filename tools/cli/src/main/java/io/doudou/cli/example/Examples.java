@@ -357,6 +357,8 @@ final class Examples {
                     collection(request, "java.util.List", type);
             case "java.util.Set" -> collection(request, "java.util.Set", type);
             case "java.util.Map" -> map(request, type);
+            // No example of a message is known to fit.
+            case "io.doudou.wellknown.Any" -> Expression.text("null");
             case CHANGE -> change(request, element, type);
             case "io.doudou.service.Download", "io.doudou.service.Upload" -> file(element);
             case "java.io.InputStream" ->
@@ -425,6 +427,9 @@ final class Examples {
     }
 
     private Expression optional(ValueRequest request, TypeElement element, DeclaredType type) {
+        if (isFull(request)) {
+            return Expression.call(names.of(element) + ".empty", List.of());
+        }
         var content = value(request.element(type.getTypeArguments().getFirst()));
         return content.flat().equals("null")
                 ? Expression.call(names.of(element) + ".empty", List.of())
@@ -457,7 +462,14 @@ final class Examples {
         var value = value(request.element(type.getTypeArguments().get(1)));
         return value.flat().equals("null")
                 ? Expression.call(name, List.of())
-                : Expression.call(name, List.of(Expression.text("\"example\""), value));
+                : Expression.call(
+                        name, List.of(key(request, type.getTypeArguments().getFirst()), value));
+    }
+
+    private Expression key(ValueRequest map, TypeMirror type) {
+        return boxes.name(type).equals("java.lang.String")
+                ? Expression.text("\"example\"")
+                : create(map.as(type));
     }
 
     private Expression file(TypeElement type) {
@@ -485,10 +497,23 @@ final class Examples {
         records++;
         var arguments =
                 element.getRecordComponents().stream()
+                        // Such a record also has a constructor without them.
+                        .filter(
+                                it ->
+                                        !boxes.name(it.asType())
+                                                .equals("io.doudou.codec.UnknownFields"))
                         .map(component -> component(component, type, enclosing, object))
                         .toList();
+        if (arguments.stream().anyMatch(Expression::isNull) && isFromProto(element)) {
+            return Expression.text("null"); // The list or Optional around it stays empty.
+        }
         var diamond = element.getTypeParameters().isEmpty() ? "" : "<>";
         return Expression.call("new " + names.of(element) + diamond, arguments);
+    }
+
+    private static boolean isFromProto(TypeElement record) {
+        return record.getRecordComponents().stream()
+                .anyMatch(it -> TestArguments.has(annotations(it), "OnWire"));
     }
 
     /** An example for one component of a record. */

@@ -86,6 +86,29 @@ public final class Maven {
         run(project, "compiling", "compile");
     }
 
+    /**
+     * Runs {@code protoc}, and returns its warnings. With {@code --quiet}, Maven would hide even
+     * its errors.
+     */
+    List<String> generateFromProto(Project project) {
+        var outcome =
+                run(
+                        Program.in(
+                                project.root(),
+                                "mvn",
+                                "--batch-mode",
+                                "-Dmaven.main.skip",
+                                "compile"));
+        var messages = errors(outcome.lines(), project.root()).stream().map(line -> line.replaceFirst("^\\[protoc - .*?] ", "")).toList();
+        if (!outcome.succeeded()) {
+            throw new Failure("generating Java from the .proto files failed", messages);
+        }
+        return messages.stream()
+                .filter(line -> line.contains(": warning: "))
+                .map(line -> line.replace(": warning: ", ": "))
+                .toList();
+    }
+
     private void run(Project project, String purpose, String... arguments) {
         var command = new ArrayList<>(List.of("mvn", "--quiet", "--batch-mode"));
         command.addAll(List.of(arguments));
