@@ -53,7 +53,15 @@ final class RuleRoute implements Filter {
 
     /** The route of a rule, with the name and the access rule of the method's own route. */
     static Route of(Route own, String rule, Supplier<ServiceShapes> shapes) {
-        var procedure = own.procedure().orElseThrow().name();
+        var procedure =
+                own.procedure()
+                        .orElseThrow(
+                                () ->
+                                        new IllegalArgumentException(
+                                                "gRPC cannot call "
+                                                        + own.name()
+                                                        + ": remove its @HttpRules"))
+                        .name();
         var parsed =
                 new RuleRoute(
                         rule, () -> shapes.get().procedure(procedure).orElseThrow().request());

@@ -99,7 +99,10 @@ public final class Maven {
                                 "--batch-mode",
                                 "-Dmaven.main.skip",
                                 "compile"));
-        var messages = errors(outcome.lines(), project.root()).stream().map(line -> line.replaceFirst("^\\[protoc - .*?] ", "")).toList();
+        var messages =
+                errors(outcome.lines(), project.root()).stream()
+                        .map(line -> line.replaceFirst("^\\[protoc - .*?] ", ""))
+                        .toList();
         if (!outcome.succeeded()) {
             throw new Failure("generating Java from the .proto files failed", messages);
         }

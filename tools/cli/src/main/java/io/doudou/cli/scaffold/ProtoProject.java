@@ -105,11 +105,11 @@ public record ProtoProject(Path file, String doudouVersion) {
     }
 
     private static String plugin(String importPaths) {
-var next = "          <importDependencies>";
-return PLUGIN.replace(next, importPaths + next);
-}
+        var next = "          <importDependencies>";
+        return PLUGIN.replace(next, importPaths + next);
+    }
 
-private String mainClass() {
+    private String mainClass() {
         return declares("(message|enum|service)\\s+Main") ? "ServiceMain" : "Main";
     }
 

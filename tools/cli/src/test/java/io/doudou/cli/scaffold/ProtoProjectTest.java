@@ -26,7 +26,7 @@ class ProtoProjectTest {
         assertThat(
                         files(
                                 "import \"shop/money.proto\"; import 'google/api/http.proto';"
-                                    + " service Shop {}"))
+                                        + " service Shop {}"))
                 .extracting(Skeleton.File::path)
                 .filteredOn(path -> path.endsWith(".proto"))
                 .containsExactly(

@@ -1,10 +1,10 @@
 package io.doudou.generator.check;
 
+import io.doudou.generator.model.BodyKind;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Place;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
-import io.doudou.generator.shape.Procedures;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -48,11 +48,9 @@ final class RouteRules {
         }
         boolean takesMessage =
                 method.parameters().isEmpty()
-                        || (Procedures.hasOnlyBody(method) && !method.takesStream());
-        if (!takesMessage || !Procedures.isProcedure(service, method)) {
-            add(
-                    method,
-                    "@HttpRules needs a method that gRPC can call, with one record as its body");
+                        || (method.parameters().size() == 1 && method.consumes() == BodyKind.JSON);
+        if (!takesMessage || service.settings().remote()) {
+            add(method, "@HttpRules needs a served method with one record as its body");
         }
     }
 
