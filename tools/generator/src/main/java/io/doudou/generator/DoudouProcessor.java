@@ -118,6 +118,7 @@ public final class DoudouProcessor extends AbstractProcessor {
             }
             if (round.processingOver() && !round.errorRaised() && !isIncomplete) {
                 ProcessorOptions.breaks(processingEnv.getOptions()).ifPresent(this::reportBreaks);
+                auditLocalImplementations(options);
             }
         } catch (IllegalArgumentException invalidOption) {
             processingEnv.getMessager().printError(invalidOption.getMessage());
@@ -129,6 +130,14 @@ public final class DoudouProcessor extends AbstractProcessor {
         for (var type : ElementFilter.typesIn(candidates)) {
             reportAll(new ImplementationReader(elements(), options, type), List.of(), type);
             auditImplementations(type.getEnclosedElements(), options);
+        }
+    }
+
+    private void auditLocalImplementations(Options options) {
+        try {
+            LocalClasses.watch(processingEnv, type -> auditImplementations(List.of(type), options));
+        } catch (IllegalArgumentException | LinkageError otherCompiler) {
+            // Only javac shows a processor the bodies of methods.
         }
     }
 

@@ -243,7 +243,7 @@ class HibernateVerdictTest {
         add(List.of(COMPONENT), "java.math.BigDecimal", "@Digits(integer = 1, fraction = 1)");
         var values = List.of("\"a \"", "null", "\"😀\"", "\"\"", "1.50");
         var accepted = List.of(false, true, true, false, true);
-        var judges = compile();
+        var judges = compileWith("@SuppressWarnings(\"doudou\")");
         for (int i = 0; i < cases.size(); i++) {
             var json = COMPONENT.json.formatted(values.get(i));
             assertThat(judges.doudou(i, json, "").isEmpty())
@@ -291,6 +291,10 @@ class HibernateVerdictTest {
     }
 
     private Judges compile(String... options) throws Exception {
+        return compileWith("", options);
+    }
+
+    private Judges compileWith(String annotation, String... options) throws Exception {
         var source =
                 new StringBuilder(
                         """
@@ -300,8 +304,9 @@ class HibernateVerdictTest {
                         import jakarta.validation.constraints.*;
                         import java.util.*;
                         import org.hibernate.validator.constraints.*;
-                        @Service public interface Forms extends Rules {
-                        """);
+                        %s @Service public interface Forms extends Rules {
+                        """
+                                .formatted(annotation));
         for (int i = 0; i < cases.size(); i++) {
             source.append(cases.get(i).source(i));
         }

@@ -99,6 +99,20 @@ class UnappliedAnnotationsTest {
                 .doesNotContain(":6 ");
     }
 
+    @Test
+    void anonymousAndLocalClassesAreAuditedToo() throws IOException {
+        Compilation.of(JAVAC, SOURCES.resolve("library"), output);
+        var compilation = Compilation.of(JAVAC, SOURCES.resolve("local"), output);
+        assertMarked(compilation.errors(), "local", "!");
+        assertMarked(compilation.problems(), "local", "!?");
+    }
+
+    @Test
+    void constraintsThatWouldRefuseNullGetAWarningBesideNullable() throws IOException {
+        var compilation = Compilation.of(JAVAC, SOURCES.resolve("nullable"), output);
+        assertMarked(compilation.problems(), "nullable", "?");
+    }
+
     private Compilation api(Compilation.Compiler compiler, String... options) throws IOException {
         var sources = new ArrayList<>(Compilation.files(SOURCES.resolve("api"), ".java"));
         sources.add(standIn("javax.annotation.security", "RolesAllowed", "METHOD", "String"));

@@ -59,6 +59,8 @@ final class TypeReader {
             // No error, because existing programs have both.
             problems.warn(
                     site, "@NotNull is never checked on a @Nullable value: remove one of them");
+        } else if (nullable) {
+            warnAboutAcceptedNull(annotations, site);
         }
         warnAboutMessage(annotations, site);
         if (mirror instanceof TypeVariable variable
@@ -83,6 +85,19 @@ final class TypeReader {
         }
         var found = constraints.read(annotations, type, site);
         return new TypeUse(type, nullable, found, hasNotNull(annotations));
+    }
+
+    private void warnAboutAcceptedNull(List<AnnotationMirror> annotations, Site site) {
+        for (var each : ConstraintUse.among(annotations)) {
+            if (each.name().startsWith(ConstraintUse.STANDARD) && each.refusesNull()) {
+                problems.warn(
+                        site,
+                        "@"
+                                + each.simpleName()
+                                + " does not refuse a missing @Nullable value: remove @Nullable to"
+                                + " require it, or write @Size or @Pattern instead");
+            }
+        }
     }
 
     private void warnAboutMessage(List<AnnotationMirror> annotations, Site site) {
