@@ -29,6 +29,14 @@ final class NearestName {
         return of(name, known).map(nearest -> "; did you mean " + nearest + "?").orElse("");
     }
 
+    /** Whether the names differ by at most two characters, and by at most a third. */
+    static boolean isSlip(String written, String meant) {
+        int allowed = Math.min(2, meant.length() / 3);
+        return meant.length() <= NAME_CHARS_MAX
+                && Math.abs(written.length() - meant.length()) <= allowed
+                && editDistance(written, meant) <= allowed;
+    }
+
     /** Levenshtein's distance, one row at a time. */
     private static int editDistance(String from, String to) {
         var row = new int[to.length() + 1];

@@ -28,6 +28,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Verifies the signature, lifetime, audience and kind of one issuer's tokens. Thread-safe. */
 final class TokenVerifier {
@@ -55,6 +56,7 @@ final class TokenVerifier {
     private final String clientId;
     private final List<String> idTokenCallers;
     private final ClaimsReader reader;
+    private final AtomicBoolean hasSeenBoundToken = new AtomicBoolean();
     private final DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
 
     /**
@@ -111,6 +113,13 @@ final class TokenVerifier {
         }
         if (kind == TokenKind.ID && !mayUseIdToken(claims)) {
             throw invalid("it is an ID token of a caller not in " + LoginOptions.ID_TOKENS.key());
+        }
+        // Not refused, because a proxy may have checked the proof.
+        if (claims.containsKey("cnf") && !hasSeenBoundToken.getAndSet(true)) {
+            LOG.log(
+                    Level.WARNING,
+                    "a token is bound to a key or certificate (claim cnf), which Doudou does not"
+                            + " check: whoever holds it is admitted. Check the binding in a proxy");
         }
         return content(verified);
     }

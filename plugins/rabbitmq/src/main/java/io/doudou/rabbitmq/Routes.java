@@ -1,5 +1,7 @@
 package io.doudou.rabbitmq;
 
+import io.doudou.option.ListedNames;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -9,7 +11,7 @@ import java.util.regex.Pattern;
 
 /**
  * The exchanges and routing keys of topics: those that {@code GDD_RABBITMQ_ROUTES} names, else the
- * shared exchange with the topic as the key. Immutable.
+ * shared exchange with the topic as the key. Thread-safe.
  */
 final class Routes {
 
@@ -21,6 +23,7 @@ final class Routes {
 
     private final String exchange;
     private final Map<String, List<Route>> named;
+    private final ListedNames spelling;
 
     /**
      * @param exchange of the topics that the list does not name
@@ -29,6 +32,7 @@ final class Routes {
     Routes(String exchange, String list) {
         this.exchange = exchange;
         this.named = parse(list);
+        this.spelling = new ListedNames(RabbitmqOptions.ROUTES, named.keySet());
     }
 
     static boolean isList(String text) {
@@ -69,6 +73,11 @@ final class Routes {
 
     /** All routes of a topic; a subscription receives from each. */
     List<Route> of(String topic) {
+        spelling.use(topic);
+        return find(topic);
+    }
+
+    private List<Route> find(String topic) {
         var routes = named.get(topic);
         return routes == null ? List.of(shared(topic)) : List.copyOf(routes);
     }
@@ -93,7 +102,7 @@ final class Routes {
     }
 
     private boolean takes(String topic, Route sent) {
-        return of(topic).stream().anyMatch(route -> route.matches(sent));
+        return find(topic).stream().anyMatch(route -> route.matches(sent));
     }
 
     private Route shared(String topic) {
@@ -106,6 +115,7 @@ final class Routes {
      * @throws IllegalArgumentException when it has none
      */
     Route toPublish(String topic) {
+        spelling.use(topic);
         if (!isNamed(topic)) {
             return shared(topic);
         }

@@ -15,6 +15,7 @@ import io.doudou.call.CallScope;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
+import io.doudou.option.ListedNames;
 import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.redis.option.RedisOptions;
@@ -50,6 +51,7 @@ public final class RedisBroker implements Broker {
     private final Redis redis;
     private final Ticker ticker;
     private final Map<String, String> foreignKeys;
+    private final ListedNames spelling;
     private final int keptMax;
     private final boolean isRequired;
     private final Duration takeover;
@@ -72,6 +74,7 @@ public final class RedisBroker implements Broker {
         this.redis = new Redis(Server.of(settings, PluginOptions.BROKER_ADDRESS), ticker);
         this.ticker = ticker;
         this.foreignKeys = foreignKeys(settings.get(RedisOptions.STREAMS));
+        this.spelling = new ListedNames(RedisOptions.STREAMS, foreignKeys.keySet());
         this.publishing = new Publishing(TopicStream::publish, ticker);
         this.toGroups = new Publishing(TopicStream::publishToGroups, ticker);
         this.keptMax = settings.get(RedisOptions.KEPT);
@@ -240,6 +243,7 @@ public final class RedisBroker implements Broker {
     }
 
     private TopicStream stream(String topic) {
+        spelling.use(topic);
         eviction.start();
         return new TopicStream(
                 redis, topic, Optional.ofNullable(foreignKeys.get(topic)), keptMax, takeover);

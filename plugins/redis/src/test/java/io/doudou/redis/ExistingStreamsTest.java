@@ -11,8 +11,10 @@ import io.doudou.broker.Message;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.call.CallScope;
 import io.doudou.fault.Malformed;
+import io.doudou.option.ListedNames;
 import io.doudou.option.Settings;
 import io.doudou.redis.option.RedisOptions;
+import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -160,6 +162,15 @@ class ExistingStreamsTest {
         }
         assertThatThrownBy(() -> broker(server.settings().with(RedisOptions.STREAMS, "orders"), 1))
                 .hasMessageContaining("topic=key");
+    }
+
+    @Test
+    void aMisspeltTopicIsNamed() {
+        try (var log = new LogLines(ListedNames.class);
+                var broker = broker(foreign(), 1)) {
+            received(broker, "order", BILLING);
+            assertThat(log.with("GDD_REDIS_STREAMS lists \"orders\"")).hasSize(1);
+        }
     }
 
     private Settings foreign() {
