@@ -36,7 +36,8 @@ class SizeTest {
     @Test
     void aThousandOperationsWithARecordEachCompileAndAreServed() throws Exception {
         var source = output.resolve("LargeService.java");
-        Files.writeString(source, source(OPERATIONS));
+        var stream = "io.doudou.stream.Source<Order0> post";
+        Files.writeString(source, source(OPERATIONS).replace("Order0 post", stream));
         var routes = Compiled.file(source).routes("large.LargeService", null);
         assertThat(routes.list()).hasSize(OPERATIONS);
         assertThat(routes.shapes().get().procedures()).hasSize(OPERATIONS);

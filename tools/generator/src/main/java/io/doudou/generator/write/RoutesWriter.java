@@ -289,7 +289,9 @@ final class RoutesWriter {
         return statement(
                 "return $T.$L$L$L$L, $L)$L",
                 ModuleClasses.RESPONSE,
-                names.witness(types.boxed(method.result())),
+                method.returnsStream()
+                        ? CodeBlock.of("")
+                        : names.witness(types.boxed(method.result())),
                 method.returnsXml() ? "jsonOrXml" : form,
                 request(method),
                 names.responseCodec(method.result()),
