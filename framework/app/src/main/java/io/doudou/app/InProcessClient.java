@@ -18,7 +18,7 @@ import io.doudou.http.socket.TimeLimit;
 import io.doudou.http.socket.Watchdog;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.http.wire.ScopeHeaders;
-import io.doudou.protocol.GrpcResponse;
+import io.doudou.protocol.Procedure;
 import io.doudou.registry.Node;
 import io.doudou.time.Ticker;
 
@@ -92,9 +92,7 @@ record InProcessClient(
                     NestedCalls.run(
                             service,
                             request.name(),
-                            () ->
-                                    GrpcResponse.Sender.without(
-                                            () -> response(request, headers, body)));
+                            () -> Procedure.detached(() -> response(request, headers, body)));
             if (watch.hasInterrupted() || effectiveLimit.leftNanos(ticker.nanos()) <= 0) {
                 close(response.body());
                 throw effectiveLimit.timeoutError(request.name() + " of " + label());

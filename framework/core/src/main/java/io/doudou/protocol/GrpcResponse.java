@@ -170,8 +170,7 @@ public final class GrpcResponse {
         public Sender() {}
 
         /** Runs a method that is called in process, and must not add to its caller's response. */
-        public static <R, X extends Throwable> R without(ScopedValue.CallableOp<R, X> method)
-                throws X {
+        static <R, X extends Throwable> R without(ScopedValue.CallableOp<R, X> method) throws X {
             return CURRENT.isBound()
                     ? ScopedValue.where(CURRENT, NONE).call(method)
                     : method.call();

@@ -1,5 +1,6 @@
 package io.doudou.protocol;
 
+import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.codec.ProcedureShape;
 import io.doudou.codec.ServiceShapes;
@@ -41,4 +42,13 @@ public interface Procedure {
      * @throws io.doudou.fault.Fault 400 when the argument is invalid
      */
     Outcome call(Call call) throws Exception;
+
+    /**
+     * Runs a method that is called in process, apart from the response that a protocol prepares for
+     * its caller.
+     */
+    @Experimental
+    static <R, X extends Throwable> R detached(ScopedValue.CallableOp<R, X> method) throws X {
+        return GrpcResponse.Sender.without(method);
+    }
 }

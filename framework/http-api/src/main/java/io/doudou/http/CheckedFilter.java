@@ -113,7 +113,7 @@ public final class CheckedFilter implements Filter {
             return after;
         }
         // The short constructor of Request forgets the protocol.
-        var isCall = before.arguments() != null || before.protocol() == Request.Protocol.GRPC;
+        var isCall = before.arguments() != null || before.protocol().isCallWithHeaders();
         if (before.arguments() != null || (isCall && relays)) {
             checkSameTarget(before, after);
         }

@@ -6,7 +6,7 @@ import io.doudou.codec.JsonReader;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.Scalar;
 import io.doudou.codec.UnknownFields;
-import io.doudou.codec.binary.ProtobufMerge;
+import io.doudou.codec.binary.Encodings;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Problem;
@@ -449,7 +449,7 @@ public final class Input {
         if (unknown == null) {
             return make.apply(UnknownFields.NONE);
         }
-        var merge = new ProtobufMerge<>(shape, codec);
+        var merge = Encodings.merge(shape, codec);
         try {
             var record = make.apply(unknown);
             return merge.knowsAnyOf(unknown) ? merge.merged(record) : record;

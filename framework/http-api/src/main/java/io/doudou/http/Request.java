@@ -1,6 +1,7 @@
 package io.doudou.http;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.http.text.HeaderSyntax;
 
 import org.jspecify.annotations.Nullable;
@@ -53,7 +54,13 @@ public record Request(
         /** The gRPC protocol. */
         GRPC,
         /** A protocol that a plugin adds. */
-        OTHER
+        OTHER;
+
+        /** Whether it calls a procedure by name, and carries HTTP headers in both directions. */
+        @Experimental
+        public boolean isCallWithHeaders() {
+            return this == GRPC;
+        }
     }
 
     /** Creates a request without a proxy prefix or root path. */

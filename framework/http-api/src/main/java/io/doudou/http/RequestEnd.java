@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * How a request has ended, where the status of its response does not tell: its client has left, or
- * its protocol has a status of its own, as gRPC in the trailers. Thread-safe.
+ * its protocol has a status of its own, as in trailers. Thread-safe.
  */
 @Internal
 @Experimental

@@ -58,7 +58,7 @@ final class RuleRoute implements Filter {
                         .orElseThrow(
                                 () ->
                                         new IllegalArgumentException(
-                                                "gRPC cannot call "
+                                                "no RPC protocol can call "
                                                         + own.name()
                                                         + ": remove its @HttpRules"))
                         .name();
@@ -71,7 +71,7 @@ final class RuleRoute implements Filter {
                 parsed.verb,
                 parsed.path,
                 parsed.body.isEmpty() ? Optional.empty() : Optional.of(MediaType.JSON),
-                // Callers may also accept only protobuf's JSON.
+                // Callers may also accept only another encoding's JSON.
                 own.produces().map(type -> type == MediaType.JSON ? MediaType.ANY : type),
                 Optional.empty(),
                 own.with(handler).handler(),

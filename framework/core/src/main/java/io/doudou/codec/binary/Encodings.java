@@ -4,6 +4,9 @@ import io.doudou.api.Api;
 import io.doudou.api.Experimental;
 import io.doudou.codec.Codec;
 import io.doudou.codec.Codecs;
+import io.doudou.codec.JsonCodec;
+import io.doudou.codec.MessageMerge;
+import io.doudou.codec.MessageShape;
 
 import java.util.List;
 
@@ -74,5 +77,11 @@ public final class Encodings {
     /** The codecs of {@link #all}, indexed by media type. */
     public static Codecs standard() {
         return STANDARD;
+    }
+
+    /** Returns the merge for the unknown fields of a message. */
+    @Experimental
+    public static <T> MessageMerge<T> merge(MessageShape shape, JsonCodec<T> codec) {
+        return new ProtobufMerge<>(shape, codec);
     }
 }

@@ -113,16 +113,14 @@ final class Forwarding implements Handler {
         return next.handle(view.shown());
     }
 
-    /**
-     * A guard of an earlier release may match the name of the procedure, which it no longer sees.
-     */
+    /** An older guard may match the name of the procedure, which it no longer sees. */
     private void nameGrpcPath(Request received, Request shown) {
         if (!shown.path().equals(received.path()) && !shared.hasNamedGrpcPath().getAndSet(true)) {
             System.getLogger(Forwarding.class.getName())
                     .log(
                             System.Logger.Level.WARNING,
                             "filters see a gRPC call by its route, as in a service: {0} as {1} {2};"
-                                + " change any filter that matches the former",
+                                    + " change any filter that matches the former",
                             received.path(),
                             shown.method(),
                             shown.path());

@@ -119,7 +119,7 @@ record RouteProcedure(
         }
         var request = match == null ? request(call) : request(match, call);
         var outcome = outcome(endpoint.chain().handle(request));
-        if (protocol != Request.Protocol.GRPC
+        if (!protocol.isCallWithHeaders()
                 && outcome instanceof Outcome.Done done
                 && done.headers().get(HeaderNames.REPLY_STATUS) != null
                 && !hasWarned.getAndSet(true)) {
@@ -127,8 +127,8 @@ record RouteProcedure(
                     .log(
                             Level.WARNING,
                             "{0} returns a status or headers, but was called in an RPC protocol"
-                                + " that may transmit only the value: call it over HTTP or gRPC, or"
-                                + " put them into the value",
+                                    + " that may transmit only the value: call it over HTTP, or"
+                                    + " put them into the value",
                             name);
         }
         return outcome;

@@ -156,7 +156,7 @@ public final class ServedRoutes implements Served {
 
     @Override
     public HeaderList fromPage(HeaderList headers) {
-        // A gateway has checked the origin, and a page cannot add a header to a WebSocket.
+        // A gateway has checked the origin, and a page cannot add a header to an upgrade.
         return headers.get(ForwardedMark.HEADER) == null ? origins.admitted(headers) : headers;
     }
 
