@@ -109,6 +109,18 @@ public final class Input {
                 : argument(arguments, name);
     }
 
+    /** Values of a query parameter that has several names. */
+    public Values query(String name, String... aliases) {
+        if (request.arguments() != null) {
+            return query(name);
+        }
+        var texts = new ArrayList<>(queryPairs().all(name));
+        Arrays.stream(aliases)
+                .filter(alias -> !ParameterName.isSame(alias, name))
+                .forEach(alias -> texts.addAll(queryPairs().all(alias)));
+        return new Values(name, texts, problems);
+    }
+
     /**
      * Values of a form field, urlencoded or the text parts of multipart; when the body has none, of
      * the query parameter of that name.

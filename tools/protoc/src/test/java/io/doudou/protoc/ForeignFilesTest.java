@@ -89,6 +89,15 @@ class ForeignFilesTest {
     }
 
     @Test
+    void aQueryMayOmitFieldsAndUseTheNamesOfTheFile() throws Exception {
+        assertThat(send("GET", "/v1/tents", ""))
+                .isEqualTo("200 {'pageSize':0,'pageToken':'','siteIds':[],'order':'ANY'}");
+        assertThat(send("GET", "/v1/tents?page_size=2&pageToken=a&site_ids=b&order=1", ""))
+                .isEqualTo("200 {'pageSize':2,'pageToken':'a','siteIds':['b'],'order':'PRICE'}");
+        assertThat(send("GET", "/v1/tents?page_size=2&pageSize=3", "")).startsWith("400");
+    }
+
+    @Test
     void aBodyMayBeOneFieldAndThePathWinsOverIt() throws Exception {
         assertThat(
                         send(

@@ -1,6 +1,7 @@
 package io.doudou.generator.read;
 
 import io.doudou.generator.model.Component;
+import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Place;
 import io.doudou.generator.model.Type;
@@ -42,6 +43,7 @@ final class QueryRecord {
         var parameters = new ArrayList<Parameter>();
         var path = new ArrayList<>(outer);
         path.add(reference);
+        boolean omitsZeros = declarations.declaration(reference) instanceof Declaration.RecordType record && record.foreign().unknownFields().isPresent();
         for (var component : declarations.components(reference)) {
             var name = prefix + component.wireName();
             var type = component.use().value().type();
@@ -56,18 +58,19 @@ final class QueryRecord {
                     isRecord
                             ? components(component.use(), name + ".", path, site)
                             : List.<Parameter>of();
-            parameters.add(parameter(component, name, parts, site));
+            parameters.add(parameter(component, name, parts, omitsZeros, site));
         }
         return parameters;
     }
 
     private static Parameter parameter(
-            Component component, String name, List<Parameter> parts, Site site) {
+            Component component, String name, List<Parameter> parts, boolean omitsZeros, Site site) {
         return new Parameter(
                 component.name(),
                 Place.QUERY,
                 name,
                 ParameterReader.isRequired(component.use())
+ && (component.required() || !omitsZeros)
                         && component.hints().defaultValue().isEmpty(),
                 component.use(),
                 component.wire(),

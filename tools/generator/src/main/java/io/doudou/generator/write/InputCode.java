@@ -5,6 +5,7 @@ import com.palantir.javapoet.NameAllocator;
 
 import io.doudou.codec.UnknownFields;
 import io.doudou.generator.model.BodyKind;
+import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Constraint;
 import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Limit;
@@ -36,6 +37,9 @@ final class InputCode {
     private final LimitCode limits;
     private final NameAllocator allocator = new NameAllocator();
     private final IdentityHashMap<Parameter, String> locals = new IdentityHashMap<>();
+
+    /** The query parameters that are fields of a protobuf message. */
+    private final IdentityHashMap<Parameter, Component> fields = new IdentityHashMap<>();
 
     InputCode(Service service, CodecNames names, LimitCode limits) {
         this.service = service;
@@ -82,7 +86,7 @@ final class InputCode {
         if (service.options().strict()) {
             var leaves = method.leaves().filter(InputCode::isInQueryOrForm);
             var keys =
-                    leaves.map(leaf -> leaf.wireName() + (leaf.hints().isFlattened() ? "[" : ""));
+                    leaves.flatMap(leaf -> leaf.hints().isFlattened() ? Stream.of(leaf.wireName() + "[") : wireNames(leaf));
             var unknown =
                     UnknownFieldsInQuery.request(service, method).map(_ -> UnknownFields.MEMBER);
             var names = JavaTypes.literals(Stream.concat(keys, unknown.stream()));
@@ -92,6 +96,14 @@ final class InputCode {
             }
         }
         return code.build();
+    }
+
+    /** A field of a message has the same names in a query as in JSON. */
+    private Stream<String> wireNames(Parameter leaf) {
+        var field = fields.get(leaf);
+        return field == null || !field.wireName().equals(leaf.wireName())
+                ? Stream.of(leaf.wireName())
+                : Stream.concat(Stream.of(leaf.wireName()), field.otherWireNames().stream());
     }
 
     private static boolean isInQueryOrForm(Parameter leaf) {
@@ -138,6 +150,12 @@ final class InputCode {
     }
 
     private CodeBlock readRecord(Parameter parameter, String name, boolean inOptional) {
+        var record = record(parameter);
+        if (record.foreign().unknownFields().isPresent()) {
+            for (int i = 0; i < parameter.components().size(); i++) {
+                fields.put(parameter.components().get(i), record.components().get(i));
+            }
+        }
         boolean isOptional = parameter.use().nullable();
         var code = CodeBlock.builder();
         for (var component : parameter.components()) {
@@ -250,9 +268,9 @@ final class InputCode {
         }
         var separator = parameter.hints().separator();
         return CodeBlock.of(
-                "input.$L($S)$L.$L($L)",
+                "input.$L($L)$L.$L($L)",
                 place,
-                parameter.wireName(),
+                JavaTypes.literals(wireNames(parameter)),
                 separator.isEmpty()
                         ? CodeBlock.of("")
                         : CodeBlock.of(".separatedBy($S)", separator),
@@ -405,6 +423,10 @@ final class InputCode {
     private CodeBlock value(Parameter parameter) {
         var use = parameter.use();
         var local = CodeBlock.of("$L", locals.getOrDefault(parameter, ""));
+        var field = fields.get(parameter);
+        if (field != null && !parameter.required() && !use.nullable() && use.type().isScalar()) {
+            return CodeBlock.of("$1L == null ? $2L : $1L", local, EmptyValues.initial(field, service, names));
+        }
         if (parameter.components().isEmpty()) {
             return isBody(parameter) || parameter.hints().isFlattened()
                     ? wrapIfOptional(use, local)
