@@ -78,6 +78,15 @@ final class RecordMembers {
         }
     }
 
+    /** Writes {@code equals} and {@code hashCode} if a component holds bytes. */
+    void writeEquality(JavaText text) {
+        if (components.stream().anyMatch(BytesEquality::hasBytes)) {
+            var all = new ArrayList<>(components);
+            all.add(new Component(unknown, UNKNOWN_FIELDS, UNKNOWN_FIELDS, UNKNOWN_FIELDS, null));
+            new BytesEquality(imports, values).write(record, all, text);
+        }
+    }
+
     /** Writes the ways to create a record that has unknown fields. */
     void writeCreators(JavaText text) {
         constructor(text);

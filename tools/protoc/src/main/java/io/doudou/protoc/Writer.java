@@ -84,6 +84,7 @@ final class Writer {
         members.writeDefaults(text);
         if (keepsUnknown) {
             members.writeCreators(text);
+            members.writeEquality(text);
         }
         message.getRealOneofs().stream()
                 .filter(parts(message)::contains)
@@ -140,10 +141,22 @@ final class Writer {
             text.blankLine();
             text.doc(comments.comment(field), List.of());
             text.line(jsonName(Names.jsonName(field)));
+            var message = oneof.getContainingType();
+            var value =
+                    new RecordMembers.Component(
+                            "value", value(field), value(field), value(field), field);
+            boolean comparesBytes =
+                    defaults.keepsUnknownFields(message) && BytesEquality.hasBytes(value);
             text.list(
                     "record " + Names.caseOf(field),
                     List.of(onWire(field) + value(field) + " value"),
-                    " implements " + name + " {}");
+                    " implements " + name + (comparesBytes ? " {" : " {}"));
+            if (comparesBytes) {
+                text.indent();
+                new BytesEquality(imports, new FieldValues(message, imports))
+                        .write(Names.caseOf(field), List.of(value), text);
+                text.close();
+            }
         }
         text.close();
     }

@@ -90,6 +90,17 @@ class MessagesTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"0a01", "0a001201", "0a001a01", "0a0022031201", "0a002a01", "0a007a01"})
+    void bytesAreComparedByContent(String beforeLastByte) throws Exception {
+        var blobs = CompiledMessage.of(classes, "relay.Relay", "Blobs");
+        var bytes = HEX.parseHex(beforeLastByte + "01");
+        assertThat(blobs.read(bytes))
+                .isEqualTo(blobs.read(bytes))
+                .hasSameHashCodeAs(blobs.read(bytes))
+                .isNotEqualTo(blobs.read(HEX.parseHex(beforeLastByte + "02")));
+    }
+
     @Test
     void aBuilderKeepsWhatItDoesNotSet() throws Exception {
         var edited = call("Caller", null, "edited", note.read(HEX.parseHex(NEWER)));

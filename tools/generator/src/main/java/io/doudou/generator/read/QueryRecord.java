@@ -43,7 +43,9 @@ final class QueryRecord {
         var parameters = new ArrayList<Parameter>();
         var path = new ArrayList<>(outer);
         path.add(reference);
-        boolean omitsZeros = declarations.declaration(reference) instanceof Declaration.RecordType record && record.foreign().unknownFields().isPresent();
+        boolean omitsZeros =
+                declarations.declaration(reference) instanceof Declaration.RecordType record
+                        && record.foreign().unknownFields().isPresent();
         for (var component : declarations.components(reference)) {
             var name = prefix + component.wireName();
             var type = component.use().value().type();
@@ -64,13 +66,17 @@ final class QueryRecord {
     }
 
     private static Parameter parameter(
-            Component component, String name, List<Parameter> parts, boolean omitsZeros, Site site) {
+            Component component,
+            String name,
+            List<Parameter> parts,
+            boolean omitsZeros,
+            Site site) {
         return new Parameter(
                 component.name(),
                 Place.QUERY,
                 name,
                 ParameterReader.isRequired(component.use())
- && (component.required() || !omitsZeros)
+                        && (component.required() || !omitsZeros)
                         && component.hints().defaultValue().isEmpty(),
                 component.use(),
                 component.wire(),

@@ -86,7 +86,11 @@ final class InputCode {
         if (service.options().strict()) {
             var leaves = method.leaves().filter(InputCode::isInQueryOrForm);
             var keys =
-                    leaves.flatMap(leaf -> leaf.hints().isFlattened() ? Stream.of(leaf.wireName() + "[") : wireNames(leaf));
+                    leaves.flatMap(
+                            leaf ->
+                                    leaf.hints().isFlattened()
+                                            ? Stream.of(leaf.wireName() + "[")
+                                            : wireNames(leaf));
             var unknown =
                     UnknownFieldsInQuery.request(service, method).map(_ -> UnknownFields.MEMBER);
             var names = JavaTypes.literals(Stream.concat(keys, unknown.stream()));
@@ -425,7 +429,8 @@ final class InputCode {
         var local = CodeBlock.of("$L", locals.getOrDefault(parameter, ""));
         var field = fields.get(parameter);
         if (field != null && !parameter.required() && !use.nullable() && use.type().isScalar()) {
-            return CodeBlock.of("$1L == null ? $2L : $1L", local, EmptyValues.initial(field, service, names));
+            return CodeBlock.of(
+                    "$1L == null ? $2L : $1L", local, EmptyValues.initial(field, service, names));
         }
         if (parameter.components().isEmpty()) {
             return isBody(parameter) || parameter.hints().isFlattened()
