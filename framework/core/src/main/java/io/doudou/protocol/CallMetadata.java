@@ -92,8 +92,9 @@ public final class CallMetadata {
 
     /**
      * Returns the metadata headers except credentials, with lower-case names and values decoded as
-     * UTF-8. A request from a gateway has none: its headers are those of an outside caller, and the
-     * gateway sends its own metadata in {@code baggage}.
+     * UTF-8. Commas join the values of a repeated name. A request from a gateway has none: its
+     * headers are those of an outside caller, and the gateway sends its own metadata in {@code
+     * baggage}.
      */
     public static Map<String, String> of(HeaderList headers) {
         if (headers.get(FORWARDED) != null) {
@@ -105,7 +106,10 @@ public final class CallMetadata {
                 if (metadata.isEmpty()) {
                     metadata = new LinkedHashMap<>();
                 }
-                metadata.put(headers.name(i).toLowerCase(Locale.ROOT), decoded(headers.value(i)));
+                metadata.merge(
+                        headers.name(i).toLowerCase(Locale.ROOT),
+                        decoded(headers.value(i)),
+                        (earlier, later) -> earlier + "," + later);
             }
         }
         return metadata;
