@@ -2,14 +2,10 @@ package io.doudou.interop;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.doudou.app.Application;
-import io.doudou.generator.DoudouProcessor;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.option.Settings;
-import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.Untested;
 
 import org.junit.jupiter.api.AutoClose;
@@ -20,21 +16,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
 import java.io.OutputStream;
 import java.net.URI;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-
-import javax.tools.ToolProvider;
 
 /**
  * gRPC's interoperability suite, with grpc-go on the other side. The Java side, in the resources
@@ -43,11 +32,8 @@ import javax.tools.ToolProvider;
 @Tag("system")
 class GrpcSuiteTest {
 
-    private static final RequiredTool PROTOC =
-            new RequiredTool("protoc", "apt-get install protobuf-compiler");
     private static final Path PROTOS = Path.of("/usr/share/grpc-proto");
     private static final String PACKAGE = "io.grpc.testing.integration.";
-    private static final String CLASS_PATH = System.getProperty("java.class.path");
 
     @TempDir private static Path folder;
     private static String go;
@@ -61,8 +47,16 @@ class GrpcSuiteTest {
     @BeforeAll
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     static void start() throws Exception {
-        generate();
-        classes = compile();
+        if (!Files.isDirectory(PROTOS)) {
+            Untested.because("test.proto is missing; install it with: apt-get install grpc-proto");
+        }
+        ProtoBuild.generate(
+                folder,
+                PROTOS,
+                "grpc/testing/test.proto",
+                "grpc/testing/messages.proto",
+                "grpc/testing/empty.proto");
+        classes = ProtoBuild.compile(folder, "grpcsuite");
         go = new GoBuild("grpcsuite").folder("grpcsuite").program().toString();
         var goServer = new ProcessBuilder(go, "serve").redirectErrorStream(true).start();
         goInput = goServer.getOutputStream();
@@ -108,46 +102,5 @@ class GrpcSuiteTest {
         classes.loadClass(PACKAGE + "SuiteClient")
                 .getMethod("run", ServiceClient.class, String.class)
                 .invoke(null, application.client("judge"), name);
-    }
-
-    private static void generate() throws IOException {
-        if (!Files.isDirectory(PROTOS)) {
-            Untested.because("test.proto is missing; install it with: apt-get install grpc-proto");
-        }
-        var plugin = folder.resolve("protoc-gen-doudou");
-        Files.writeString(plugin, "#!/bin/sh\nexec \"$JAVA\" io.doudou.protoc.ProtocPlugin\n");
-        assertThat(plugin.toFile().setExecutable(true)).isTrue();
-        var protoc =
-                new ProcessBuilder(
-                        PROTOC.require().toString(),
-                        "-I" + PROTOS,
-                        "--plugin=" + plugin,
-                        "--doudou_out=defaults=0.3.0:" + folder,
-                        "grpc/testing/test.proto",
-                        "grpc/testing/messages.proto",
-                        "grpc/testing/empty.proto");
-        protoc.environment().put("JAVA", System.getProperty("java.home") + "/bin/java");
-        protoc.environment().put("CLASSPATH", CLASS_PATH);
-        assertThat(CommandResult.of(protoc).failure()).isEmpty();
-    }
-
-    private static ClassLoader compile() throws IOException {
-        var output = Files.createDirectory(folder.resolve("classes"));
-        var arguments = new ArrayList<>(List.of("-d", output.toString(), "-cp", CLASS_PATH));
-        arguments.addAll(List.of("-processor", DoudouProcessor.class.getName()));
-        for (var sources : List.of(folder, Path.of("src/test/resources/grpcsuite"))) {
-            try (var tree = Files.walk(sources)) {
-                tree.map(Path::toString)
-                        .filter(each -> each.endsWith(".java"))
-                        .forEach(arguments::add);
-            }
-        }
-        var messages = new ByteArrayOutputStream();
-        int status =
-                ToolProvider.getSystemJavaCompiler()
-                        .run(null, messages, messages, arguments.toArray(String[]::new));
-        assertThat(status).as(messages.toString(UTF_8)).isZero();
-        return new URLClassLoader(
-                new URL[] {output.toUri().toURL()}, GrpcSuiteTest.class.getClassLoader());
     }
 }
