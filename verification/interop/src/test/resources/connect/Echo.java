@@ -69,7 +69,7 @@ final class Echo {
         if (sent == 0) {
             response.addDetail(EchoedTypes.INFO.pack(info()));
         }
-        throw GrpcCode.of(error.code().number()).fault("suite.echo", error.message().orElse(""));
+        throw GrpcCode.of(error.code().number()).fault(error.message().orElse(""));
     }
 
     private RequestInfo info() {

@@ -76,11 +76,11 @@ public final class EchoServer implements ConformanceService {
 
     @Override
     public UnimplementedResponse unimplemented(UnimplementedRequest request) {
-        throw GrpcCode.UNIMPLEMENTED.fault("suite.unimplemented", "The suite wants it so.");
+        throw GrpcCode.UNIMPLEMENTED.fault("The suite wants it so.");
     }
 
     @Override
     public IdempotentUnaryResponse idempotentUnary(IdempotentUnaryRequest request) {
-        throw GrpcCode.UNIMPLEMENTED.fault("suite.unimplemented", "Only the Connect protocol calls this.");
+        throw GrpcCode.UNIMPLEMENTED.fault("Only the Connect protocol calls this.");
     }
 }

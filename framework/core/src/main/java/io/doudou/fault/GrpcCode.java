@@ -76,6 +76,14 @@ public enum GrpcCode {
         return ofStatus(status) == this ? fault : fault.with(ATTRIBUTE, name());
     }
 
+    /**
+     * Creates a fault whose status has only this code, the message, and the details that the method
+     * adds.
+     */
+    public Fault fault(String message) {
+        return fault("grpc." + number, message);
+    }
+
     private static GrpcCode ofStatus(int status) {
         return switch (status) {
             case 499 -> CANCELLED;

@@ -74,8 +74,10 @@ final class GrpcStatus {
         var code = GrpcCode.of(fault).number();
         var details = new ProtoFields().number(1, code).text(2, text);
         added.forEach(each -> details.message(3, any(each)));
-        details.message(3, any(MICRO_ERROR, micro(error)));
-        details.message(3, any(ERROR_INFO, info(service, fault)));
+        if (isMicro || !isBare(fault)) {
+            details.message(3, any(MICRO_ERROR, micro(error)));
+            details.message(3, any(ERROR_INFO, info(service, fault)));
+        }
         if (!fault.problems().isEmpty()) {
             details.message(3, any(BAD_REQUEST, violations(fault.problems())));
         }
@@ -86,6 +88,14 @@ final class GrpcStatus {
                 encoded(text),
                 DETAILS,
                 Base64.getEncoder().withoutPadding().encodeToString(details.toBytes()));
+    }
+
+    /** Whether the code and the message say all of it. */
+    private static boolean isBare(Fault fault) {
+        var bare = GrpcCode.of(fault).fault(fault.detail());
+        return fault.code().equals(bare.code())
+                && fault.status() == bare.status()
+                && fault.attributes().equals(bare.attributes());
     }
 
     private static ProtoFields any(String type, ProtoFields value) {

@@ -53,8 +53,6 @@ class ConnectSuiteTest {
     private static final String ANNOUNCER = "cat >/dev/null; cat \"$0\"; exec sleep 900";
 
     private static final Pattern FAILURE = Pattern.compile("FAILED: .*\n(?:\t.*\n)+");
-    private static final Pattern DETAILS =
-            Pattern.compile("\tactual error contain (\\d+) details; expecting (\\d+)\n");
 
     /** The other failures that docs/grpc.md explains, each with its number of cases. */
     private static final Map<String, Integer> KNOWN_OF_SERVER =
@@ -160,15 +158,11 @@ class ConnectSuiteTest {
                                 .hasSize(count));
     }
 
-    /** Drops the complaint about the two details that every status has after the method's. */
+    /** Drops the complaint about the two details in the server's own refusals. */
     private static String withoutOwnDetails(String failure) {
-        return DETAILS.matcher(failure)
-                .replaceAll(
-                        counts ->
-                                Integer.parseInt(counts.group(1))
-                                                == Integer.parseInt(counts.group(2)) + 2
-                                        ? ""
-                                        : "$0");
+        return failure.contains("Errors/")
+                ? failure
+                : failure.replace("\tactual error contain 2 details; expecting 0\n", "");
     }
 
     private static Path addressFile(int port) throws IOException {
