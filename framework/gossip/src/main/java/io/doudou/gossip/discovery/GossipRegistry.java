@@ -30,6 +30,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /*
  * How services are announced
@@ -64,6 +66,9 @@ public final class GossipRegistry implements Registry {
 
     /** The most responses to such requests in a second. */
     private static final int RESPONSES_PER_SECOND = 50;
+
+    /** For one catalog; after these, it comes with a periodic exchange. */
+    private static final int REQUESTS_MAX = 30;
 
     private static final DateTimeFormatter SECONDS =
             DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ssXXX").withZone(ZoneOffset.UTC);
@@ -343,12 +348,30 @@ public final class GossipRegistry implements Registry {
         if (catalogs.admit(name, offer.revision())) {
             exchange.setLocalState(catalogs.state(cluster.self().name()));
         }
-        var isKnown = offer.isComplete() || catalogs.of(name, offer.revision()).isPresent();
-        if (!isKnown && requestLimit.tryAcquire()) {
-            var request = new OfferRequest(cluster.self().name());
-            cluster.tell(name, Bytes.of(request.json()));
-        }
+        requestCatalog(peer, REQUESTS_MAX);
         scheduleReachCheck(current);
+    }
+
+    /**
+     * Asks each second, because a datagram may be lost, or reach a member that does not know this
+     * one yet.
+     */
+    private synchronized void requestCatalog(KnownPeer peer, int attempts) {
+        var current = joined;
+        var name = peer.member().name();
+        var offer = peer.meta().offer();
+        var isKnown = offer.isComplete() || catalogs.of(name, offer.revision()).isPresent();
+        if (closed || current == null || isKnown || members.get(name) != peer) {
+            return;
+        }
+        if (requestLimit.tryAcquire()) {
+            var request = new OfferRequest(current.cluster().self().name());
+            current.cluster().tell(name, Bytes.of(request.json()));
+        }
+        if (attempts > 1 && catalogs.hasRoomFor(name)) {
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread)
+                    .execute(() -> requestCatalog(peer, attempts - 1));
+        }
     }
 
     private synchronized void respond(OfferRequest request) {

@@ -142,6 +142,30 @@ class TwoMembersTest {
         assertThat(members(later.take())).containsExactly("stays");
     }
 
+    @Test
+    void aRequestForACatalogIsRepeatedUntilItComes() throws Exception {
+        var caller = registry("caller", port, 0, 1);
+        var offer =
+                new LocalOffer(
+                        "127.0.0.1", new NodeMeta("", "", 0, "", Build.current(), 0, Offer.NONE));
+        offer.add(large(), 7);
+        var received = new LinkedBlockingQueue<Bytes>();
+        var provider = peer("provider", port, received);
+        provider.updateMeta(Bytes.of(offer.json()));
+
+        eventually(
+                () ->
+                        received.stream()
+                                        .filter(it -> OfferRequest.read(it.toArray()).isPresent())
+                                        .count()
+                                >= 2);
+
+        var catalogs = new Catalogs();
+        catalogs.put("provider", 7, List.of(large()));
+        provider.tellReliably("caller", Bytes.of(catalogs.state("provider")));
+        eventually(() -> caller.lookup("usersvc").equals(List.of(large())));
+    }
+
     /** A member without a registry, which collects the state of its seed, and its messages. */
     private Cluster peer(String name, int seed, BlockingQueue<Bytes> received) {
         var application =
