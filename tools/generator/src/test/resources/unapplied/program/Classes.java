@@ -23,6 +23,13 @@ interface Classes {
         @RolesAllowed("librarian") public void deleteLoan(@Min(1) long book) {}
     }
 
+    class Routed implements Loans {
+        @io.doudou.service.Post("/drop") public void deleteLoan( // ? put @Post on the interface Loans
+                @io.doudou.service.Header("X-Book") long book) {} // ? put @Header on the interface Loans
+
+        @io.doudou.service.Get("/count") public void count() {} // ? put it on the service's interface
+    }
+
     class Parent {
         @PreAuthorize("denyAll") public void deleteLoan(long book) {} // ! @PreAuthorize
     }

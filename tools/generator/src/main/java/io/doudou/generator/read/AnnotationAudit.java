@@ -77,6 +77,8 @@ final class AnnotationAudit {
                 if (!annotations.isEmpty()) {
                     var subject = RecordMembers.component(type, part).orElse(part);
                     unapplied(part, subject, annotations)
+                            // The readers of routes check their own annotations.
+                            .filter(each -> each.family() != AnnotationFamily.ROUTE)
                             .filter(each -> matters.test(each.family()))
                             .forEach(
                                     each ->

@@ -21,6 +21,21 @@ enum AnnotationFamily {
             "jakarta.annotation.security.RolesAllowed",
             "jakarta.annotation.security.DenyAll",
             "io.doudou.service.Authenticated"),
+    /** Doudou's own annotations of HTTP, which only an interface applies. */
+    ROUTE(
+            "put it on the service's interface or on its abstract method",
+            "io.doudou.service.Body",
+            "io.doudou.service.Cookie",
+            "io.doudou.service.Delete",
+            "io.doudou.service.Get",
+            "io.doudou.service.Head",
+            "io.doudou.service.Header",
+            "io.doudou.service.Patch",
+            "io.doudou.service.Path",
+            "io.doudou.service.Post",
+            "io.doudou.service.Put",
+            "io.doudou.service.Query",
+            "io.doudou.service.Status"),
     GUARD(
             "write Jakarta's @RolesAllowed or @DenyAll, or @Authenticated, on the interface",
             "javax.annotation.security.RolesAllowed",

@@ -17,7 +17,7 @@ final class Counterparts {
                     case WEB -> web(name);
                     case DOCUMENT -> document(name, attributes);
                     case CONTAINER, GUARD, CONSTRAINT -> other(name);
-                    case OPENING, ACCESS_RULE, JAVAX, PERSISTENCE -> "";
+                    case OPENING, ACCESS_RULE, ROUTE, JAVAX, PERSISTENCE -> "";
                 };
         return advice.isEmpty() ? family.advice() : advice;
     }

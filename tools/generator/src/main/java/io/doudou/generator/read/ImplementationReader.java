@@ -155,7 +155,7 @@ public final class ImplementationReader extends ModelReader {
         return switch (family) {
             case CONTAINER, PERSISTENCE -> true;
             case WEB, DOCUMENT -> isMarked(CONTROLLERS);
-            case OPENING, ACCESS_RULE, GUARD, CONSTRAINT, JAVAX, JSON -> false;
+            case OPENING, ACCESS_RULE, ROUTE, GUARD, CONSTRAINT, JAVAX, JSON -> false;
         };
     }
 
@@ -184,6 +184,7 @@ public final class ImplementationReader extends ModelReader {
         boolean isOurs =
                 found.family() == AnnotationFamily.ACCESS_RULE
                         || found.family() == AnnotationFamily.OPENING
+                        || found.family() == AnnotationFamily.ROUTE
                         || Annotations.isConstraint(found.written());
         return isOurs && isServed && found.isDirect()
                 ? "Doudou does not apply the annotations of a class: put @%s on the interface %s"
