@@ -9,6 +9,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * Recognizes the paths that are never forwarded under a prefix: management pages, and paths that
@@ -31,6 +32,9 @@ final class ClosedPaths {
 
     private static final List<String> GRPC_SERVICES =
             List.of("grpc.reflection.", "grpc.health.", "grpc.channelz.");
+
+    /** Servers skip it, but a filter that compares paths does not. */
+    private static final Pattern EMPTY_SEGMENT = Pattern.compile("/(;[^/]*+)?/");
 
     private static final int DECODINGS_MAX = 3;
 
@@ -100,7 +104,7 @@ final class ClosedPaths {
     }
 
     private static boolean isAmbiguous(String path, List<String> segments) {
-        return path.contains("//")
+        return EMPTY_SEGMENT.matcher(path).find()
                 || segments.stream().anyMatch(it -> !it.isEmpty() && it.replace(".", "").isEmpty());
     }
 
