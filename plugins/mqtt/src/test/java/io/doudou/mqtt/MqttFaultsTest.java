@@ -20,6 +20,7 @@ import io.doudou.testkit.RequiredTool;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -36,6 +37,7 @@ import java.util.concurrent.CountDownLatch;
 
 /** A real server that is down, refuses logins and permissions, or uses TLS. */
 @Timeout(120)
+@Isolated("counts the lines of a logger that all tests share")
 class MqttFaultsTest {
 
     @TempDir private Path folder;

@@ -18,11 +18,13 @@ import io.doudou.testkit.Messaging;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.time.Duration;
 import java.util.List;
 
 /** What an outbox says of events that it cannot account for, and what it keeps in doubt. */
+@Isolated("counts the lines of a logger that all tests share")
 class OutboxReportsTest {
 
     private static final SubscriptionOptions BILLING = SubscriptionOptions.queue("billing");

@@ -17,6 +17,7 @@ import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.Parameter;
 
 import java.sql.Connection;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** SQL that begins or ends a transaction, or has several statements, loses no other write. */
+@Isolated("counts the lines of a logger that all tests share")
 abstract class SqlTransactionContract {
 
     private static final String INSERT = "insert into posting values (1, 0)";

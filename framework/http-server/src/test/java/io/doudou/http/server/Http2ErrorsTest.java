@@ -13,6 +13,7 @@ import io.netty.handler.codec.http2.Http2Error;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -25,6 +26,7 @@ import java.util.OptionalLong;
  * HTTP/2 errors carry the right code and close no more than necessary. A client that receives no
  * error retries its requests elsewhere.
  */
+@Isolated("counts the lines of a logger that all tests share")
 class Http2ErrorsTest {
 
     @AutoClose private RunningServer server;
