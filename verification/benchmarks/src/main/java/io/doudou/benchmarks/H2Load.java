@@ -5,9 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
  * Sends one shape of traffic to one server with {@code h2load}, and measures the server's CPU time.
@@ -16,6 +14,8 @@ import java.util.Map;
  */
 final class H2Load {
     private static final String SECONDS_MAX = "120";
+    private static final int QUIET_RUNS = 3;
+    private static final double QUIET_SHARE = 0.05;
 
     private final Shape shape;
     private final ServerProcess server;
@@ -30,11 +30,24 @@ final class H2Load {
         this.folder = folder;
     }
 
-    void warmUp(Duration time) throws IOException {
-        var end = System.nanoTime() + time.toNanos();
-        while (System.nanoTime() < end) {
+    /**
+     * Sends load until the server's JIT compiler rests, which takes between seconds and a minute.
+     *
+     * @return false if it still works after {@code limit}
+     */
+    boolean warmUp(Duration limit) throws IOException {
+        var end = System.nanoTime() + limit.toNanos();
+        // The first runs are short, and only find the rate.
+        run(Duration.ofMillis(100));
+        run(Duration.ofMillis(500));
+        int quiet = 0;
+        while (quiet < QUIET_RUNS && System.nanoTime() < end) {
+            var before = ThreadTimes.of(server.pid());
             run(Duration.ofSeconds(1));
+            var spent = ThreadTimes.of(server.pid()).since(before);
+            quiet = spent.compiling() < QUIET_SHARE * spent.total() ? quiet + 1 : 0;
         }
+        return quiet == QUIET_RUNS;
     }
 
     /**
@@ -44,14 +57,11 @@ final class H2Load {
         var rate = shape.perSecond() > 0 ? shape.perSecond() : perSecond;
         var count = Math.max(shape.requestsMin(), (long) (rate * time.toMillis() / 1e3));
         var command = new ProcessBuilder(command(count)).redirectErrorStream(true);
-        var before = threadNanos();
+        var before = ThreadTimes.of(server.pid());
         var begin = System.nanoTime();
         var output = Programs.output(command);
         perSecond = count * 1e9 / (System.nanoTime() - begin);
-        var cpu =
-                threadNanos().entrySet().stream()
-                        .mapToLong(it -> it.getValue() - before.getOrDefault(it.getKey(), 0L))
-                        .sum();
+        var cpu = ThreadTimes.of(server.pid()).since(before).total();
         if (!output.contains(" " + count + " 2xx")
                 || output.contains(
                         "protocol: " + (shape.options().contains("--h1") ? "h2" : "http/1.1"))) {
@@ -81,26 +91,6 @@ final class H2Load {
         }
         command.add(scheme + "://" + server.address() + shape.request().path());
         return command;
-    }
-
-    /** The total of a process counts in steps of 10 ms, too coarse for a nearly idle server. */
-    private Map<Path, Long> threadNanos() throws IOException {
-        var times = new HashMap<Path, Long>();
-        try (var threads = Files.newDirectoryStream(Path.of("/proc/" + server.pid() + "/task"))) {
-            for (var thread : threads) {
-                try {
-                    times.put(
-                            thread,
-                            Long.valueOf(
-                                    Files.readString(thread.resolve("schedstat")).split(" ")[0]));
-                } catch (IOException failure) {
-                    if (Files.exists(thread)) {
-                        throw failure;
-                    }
-                }
-            }
-        }
-        return times;
     }
 
     private Load load() throws IOException {

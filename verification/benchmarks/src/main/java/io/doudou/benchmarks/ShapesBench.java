@@ -32,8 +32,8 @@ record ShapesBench(Plan plan, List<String> wanted, Path folder, Report report) {
                         .toList();
         var plan =
                 arguments.contains("--quick")
-                        ? new Plan(Duration.ofSeconds(5), Duration.ofSeconds(1), 3, 0)
-                        : new Plan(Duration.ofSeconds(15), Duration.ofSeconds(3), 5, 0);
+                        ? new Plan(Duration.ofSeconds(30), Duration.ofSeconds(1), 5, 0)
+                        : new Plan(Duration.ofSeconds(60), Duration.ofSeconds(3), 5, 0);
         var bench =
                 new ShapesBench(
                         plan,
@@ -137,8 +137,11 @@ record ShapesBench(Plan plan, List<String> wanted, Path folder, Report report) {
                     sides.stream()
                             .map(side -> new H2Load(shape, side.server(), scheme, folder))
                             .toList();
-            for (var load : loads) {
-                load.warmUp(plan.warm().multipliedBy(shape.equals(shapes.getFirst()) ? 3 : 1));
+            var limit = plan.warm().multipliedBy(shape.equals(shapes.getFirst()) ? 3 : 1);
+            for (int i = 0; i < sides.size(); i++) {
+                if (!loads.get(i).warmUp(limit)) {
+                    report.line("%-11s %s still compiles", shape.name(), sides.get(i).name());
+                }
             }
             print(shape, turns(sides, loads));
         }
