@@ -323,10 +323,11 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.Joi
         switch (notice) {
             case Notice.JoinSucceeded success -> hasJoined = true;
             case Notice.LeaveSpread spread -> pendingResults.leaveIsSpread();
-            case Notice.JoinFailed failure -> {
-                warn(notice);
-                addressBook.find(failure.with(), seedJoiner::failed, () -> {});
-            }
+            case Notice.JoinFailed failure ->
+                    addressBook.find(
+                            failure.with(),
+                            address -> joinFailed(failure, address),
+                            () -> log.debug(LogMessages.of(notice)));
             case Notice.NameConflict conflict -> warn(notice);
             case Notice.DatagramsBlocked blocked -> warn(notice);
             case Notice.IncarnationsExhausted exhausted -> warn(notice);
@@ -335,6 +336,18 @@ final class MemberDriver implements Outlet, Connections.Receiver, SeedJoiner.Joi
             case Notice.VersionsDiffer differ -> warn(notice);
             case Notice.StoodStill still -> log.info(LogMessages.of(notice));
         }
+    }
+
+    /** Former members are tried for days, and most have gone for good. */
+    private void joinFailed(Notice.JoinFailed failure, InetSocketAddress address) {
+        var isRejected =
+                failure.why() == StreamFailure.CLOSED || failure.why() == StreamFailure.MALFORMED;
+        if (isRejected || seedJoiner.hasSeed(address)) {
+            warn(failure);
+        } else {
+            log.debug(LogMessages.of(failure));
+        }
+        seedJoiner.failed(address);
     }
 
     private void warn(Notice notice) {

@@ -150,6 +150,10 @@ final class SeedJoiner {
         }
     }
 
+    boolean hasSeed(InetSocketAddress address) {
+        return latest.contains(address);
+    }
+
     /** Called when a seed could not be joined. */
     void failed(InetSocketAddress seed) {
         if (unanswered != null && unanswered.remove(seed) && unanswered.isEmpty()) {

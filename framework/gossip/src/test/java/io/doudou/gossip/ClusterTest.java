@@ -39,6 +39,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** Tests a running member: sockets, listeners, seeds and shutdown. */
 @Timeout(60)
@@ -423,6 +425,27 @@ class ClusterTest {
                             .with(GossipOptions.PORT, port)
                             .with(GossipOptions.SEED, "127.0.0.1:" + port));
             assertThat(log.with("GDD_MEM_SEED")).isEmpty();
+        }
+    }
+
+    @Test
+    void aFormerMemberThatStaysAwayCausesNoWarning() {
+        var logger = Logger.getLogger(Cluster.class.getName());
+        var level = logger.getLevel();
+        logger.setLevel(Level.FINE);
+        try (var log = new LogLines(Cluster.class)) {
+            var stays =
+                    start(
+                            named("stays")
+                                    .with(
+                                            GossipOptions.PROFILE,
+                                            GossipOptions.ProfileChoice.STANDARD));
+            start(seeded("crashes", stays)).abandon();
+
+            eventually(SOON, () -> !log.with("stays: could not join").isEmpty());
+            assertThat(log.with("WARNING stays: could not join")).isEmpty();
+        } finally {
+            logger.setLevel(level);
         }
     }
 
