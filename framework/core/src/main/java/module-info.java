@@ -35,6 +35,17 @@ module io.doudou.core {
             io.doudou.app,
             io.doudou.generator,
             io.doudou.management;
+    exports io.doudou.debug to
+            io.doudou.app,
+            io.doudou.data,
+            io.doudou.gateway,
+            io.doudou.gossip,
+            io.doudou.http.broker,
+            io.doudou.http.client,
+            io.doudou.http.server,
+            io.doudou.jobs,
+            io.doudou.mcp,
+            io.doudou.websocket;
     exports io.doudou.fault;
     exports io.doudou.figure;
     exports io.doudou.health;

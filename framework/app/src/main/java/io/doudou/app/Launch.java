@@ -56,9 +56,7 @@ record Launch(Settings settings, @Nullable Logging logging) {
         }
         var live = LivePort.current();
         var settings =
-                live.isPresent()
-                        ? live.get().settings(arguments)
-                        : Settings.read(arguments, System.getenv(), Path.of(""));
+                live.isPresent() ? live.get().settings(arguments) : IdeStart.settings(arguments);
         var warnings = new ArrayList<>(check(settings, plugins));
         var launch = new Launch(settings, logging(settings));
         warnings.addAll(plugins.warnings(settings));

@@ -7,6 +7,7 @@ import io.doudou.broker.DirectDelivery.Retry;
 import io.doudou.broker.DirectDelivery.Verdict;
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
+import io.doudou.debug.Breakpoints;
 import io.doudou.option.Durations;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
@@ -68,7 +69,7 @@ final class Attempts {
             Ticker ticker) {
         this.topic = topic;
         this.receiver = receiver;
-        this.timeLimit = timeLimit;
+        this.timeLimit = Breakpoints.outlast(timeLimit);
         this.policy = policy;
         this.newer = newer;
         this.log = log;

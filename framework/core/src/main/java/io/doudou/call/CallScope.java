@@ -1,6 +1,7 @@
 package io.doudou.call;
 
 import io.doudou.api.Api;
+import io.doudou.debug.Breakpoints;
 import io.doudou.time.Ticker;
 
 import java.lang.System.Logger.Level;
@@ -152,10 +153,11 @@ public record CallScope(
      * @param nanos on the scale of {@link io.doudou.time.Ticker#nanos}
      */
     public CallScope until(long nanos) {
-        if (deadlineNanos.isPresent() && deadlineNanos.getAsLong() - nanos <= 0) {
+        long end = Breakpoints.postpone(nanos);
+        if (deadlineNanos.isPresent() && deadlineNanos.getAsLong() - end <= 0) {
             return this;
         }
-        var deadline = OptionalLong.of(nanos);
+        var deadline = OptionalLong.of(end);
         return new CallScope(requestId, deadline, traceParent, traceState, metadata);
     }
 

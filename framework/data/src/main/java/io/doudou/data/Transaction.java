@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import io.doudou.api.Api;
+import io.doudou.debug.Breakpoints;
 
 import java.sql.Connection;
 import java.time.Duration;
@@ -48,7 +49,8 @@ public record Transaction(
 
     /** Returns a copy with this timeout. */
     public Transaction within(Duration time) {
-        return new Transaction(isReadOnly, isolation, Optional.of(time), attemptsMax);
+        return new Transaction(
+                isReadOnly, isolation, Optional.of(Breakpoints.outlast(time)), attemptsMax);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.doudou.gossip;
 
+import io.doudou.debug.Breakpoints;
 import io.doudou.gossip.GossipOptions.DialectChoice;
 import io.doudou.gossip.GossipOptions.Family;
 import io.doudou.gossip.wire.Address;
@@ -284,6 +285,11 @@ final class ClusterConfig {
         ifChosen(GossipOptions.DEAD_TIMEOUT, own::gossipToTheDead);
         ifChosen(GossipOptions.SYNC_INTERVAL, own::pushPullInterval);
         ifChosen(GossipOptions.RECLAIM_TIMEOUT, own::deadNodeReclaim);
+        if (Breakpoints.areExpected()) {
+            // A suspended member stays a suspect. One that has ended refuses connections.
+            own.suspicionMultiplier((int) Breakpoints.PAUSE_MAX.dividedBy(profile.probeInterval()))
+                    .quickEvidence(true);
+        }
         return own.build();
     }
 

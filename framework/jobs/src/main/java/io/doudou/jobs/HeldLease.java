@@ -1,5 +1,6 @@
 package io.doudou.jobs;
 
+import io.doudou.debug.Breakpoints;
 import io.doudou.job.lease.Lease;
 import io.doudou.job.lease.LeaseStore;
 import io.doudou.time.Ticker;
@@ -59,7 +60,7 @@ final class HeldLease {
     }
 
     synchronized boolean isValid() {
-        return !isLost && ticker.nanos() - renewedNanos < VALIDITY.toNanos();
+        return !isLost && ticker.nanos() - renewedNanos < Breakpoints.outlast(VALIDITY).toNanos();
     }
 
     /** Runs the job on this thread, and releases the lease. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.call.Caller;
 import io.doudou.codec.tree.Json;
+import io.doudou.debug.Breakpoints;
 import io.doudou.fault.Fault;
 import io.doudou.http.Access;
 import io.doudou.http.AccessOptions;
@@ -80,7 +81,9 @@ final class McpServer implements Protocol.Server {
                         resource,
                         (int) Math.min(settings.get(HttpOptions.BODY_BYTES_MAX), 1L << 30));
         this.listing = new Listing(name, settings);
-        this.deadline = new Deadline(settings.get(HttpOptions.REQUEST_TIMEOUT).toNanos());
+        this.deadline =
+                new Deadline(
+                        Breakpoints.outlast(settings.get(HttpOptions.REQUEST_TIMEOUT)).toNanos());
         checkFree(own);
         var route = Route.of("Mcp", "POST", own, this::message).allowing(access(settings));
         this.guarded = dispatcher.endpointFor(route).chain();

@@ -1,5 +1,6 @@
 package io.doudou.websocket;
 
+import io.doudou.debug.Breakpoints;
 import io.doudou.fault.Fault;
 import io.doudou.protocol.Head;
 import io.doudou.protocol.Incoming;
@@ -26,7 +27,7 @@ final class SocketServer implements Protocol.Server {
 
     SocketServer(Served application) {
         this.application = application;
-        this.ping = application.settings().get(WebSocketOptions.PING);
+        this.ping = Breakpoints.outlast(application.settings().get(WebSocketOptions.PING));
         this.isCompressing = application.settings().get(WebSocketOptions.COMPRESSION);
     }
 

@@ -1,5 +1,6 @@
 package io.doudou.websocket;
 
+import io.doudou.debug.Breakpoints;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.plugin.ProtocolPlugin;
@@ -27,7 +28,8 @@ public final class WebSocketPlugin implements ProtocolPlugin {
 
     @Override
     public Protocol open(Settings settings) {
-        return new WebSocketProtocol(settings.get(WebSocketOptions.PING), Ticker.system());
+        return new WebSocketProtocol(
+                Breakpoints.outlast(settings.get(WebSocketOptions.PING)), Ticker.system());
     }
 
     @Override

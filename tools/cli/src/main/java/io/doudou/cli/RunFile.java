@@ -38,6 +38,8 @@ import java.util.stream.Stream;
             "",
             "  doudou run",
             "  doudou run --nodes orders=3",
+            "  doudou run --debug           attach a debugger to any service",
+            "  doudou run --ide orders      start that service from your IDE",
             "  doudou run --port 7000       use the ports from 7000 on, instead of 6060",
             "",
             "A single file needs no project and no POM. Declare further libraries in a comment:",

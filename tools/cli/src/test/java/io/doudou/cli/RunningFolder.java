@@ -47,9 +47,17 @@ final class RunningFolder implements AutoCloseable {
 
     /** Waits until a node or an entrance has an address in a table, and returns the newest. */
     String address(String name) {
-        var row = Pattern.compile("(?m)^  " + Pattern.quote(name) + " +(http\\S+)$");
+        var row =
+                Pattern.compile(
+                        "(?m)^  " + Pattern.quote(name) + " +(http\\S+)(  debugger \\S+)?$");
         await("the address of " + name, () -> row.matcher(output()).find());
         return row.matcher(output()).results().toList().getLast().group(1);
+    }
+
+    /** The address on which a node listens for a debugger. */
+    String debugger(String name) {
+        var row = Pattern.compile(Pattern.quote(address(name)) + "  debugger (\\S+)");
+        return row.matcher(output()).results().findFirst().orElseThrow().group(1);
     }
 
     /** Status and body of a GET; the exception if there is no response. */

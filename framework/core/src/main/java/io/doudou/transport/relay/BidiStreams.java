@@ -1,6 +1,7 @@
 package io.doudou.transport.relay;
 
 import io.doudou.broker.MessageBudget;
+import io.doudou.debug.Breakpoints;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.option.Durations;
@@ -116,7 +117,7 @@ public final class BidiStreams implements AutoCloseable {
     }
 
     private static void heartbeat(BidiStream stream) {
-        if (stream.talk().silence().compareTo(SILENCE_MAX) > 0) {
+        if (stream.talk().silence().compareTo(Breakpoints.outlast(SILENCE_MAX)) > 0) {
             var message = "the other side has sent nothing for " + Durations.format(SILENCE_MAX);
             stream.talk().broken(new Unknown(message));
             return;

@@ -1,6 +1,7 @@
 package io.doudou.gateway.forward;
 
 import io.doudou.call.HeaderList;
+import io.doudou.debug.Breakpoints;
 import io.doudou.fault.Fault;
 import io.doudou.gateway.port.GatewayFeature;
 import io.doudou.http.HttpOptions;
@@ -56,7 +57,7 @@ public final class Forwarder implements Fallback {
                         ServiceHeaders.create(),
                         handshake,
                         parts.server().budget(),
-                        settings.get(HttpOptions.REQUEST_TIMEOUT).toNanos(),
+                        Breakpoints.outlast(settings.get(HttpOptions.REQUEST_TIMEOUT)).toNanos(),
                         new AtomicBoolean(),
                         parts.ticker());
         this.wholeBytesMax =

@@ -1,5 +1,6 @@
 package io.doudou.gateway.routing;
 
+import io.doudou.debug.Breakpoints;
 import io.doudou.http.AccessOptions;
 import io.doudou.http.Route;
 import io.doudou.option.Option;
@@ -95,7 +96,7 @@ public final class RouteLimits {
 
     /** The time limit of a route, if it has its own. Thread-safe. */
     public Optional<Duration> timeout(String method, String pattern) {
-        return Optional.ofNullable(timeouts.get(method + " " + pattern));
+        return Optional.ofNullable(timeouts.get(method + " " + pattern)).map(Breakpoints::outlast);
     }
 
     /** Warns once of each limit that matches no route, and says when it has begun to apply. */

@@ -2,6 +2,7 @@ package io.doudou.http.broker;
 
 import io.doudou.broker.Message;
 import io.doudou.call.CallScope;
+import io.doudou.debug.Breakpoints;
 import io.doudou.http.FieldList;
 import io.doudou.http.Outgoing;
 import io.doudou.http.client.Clients;
@@ -43,11 +44,9 @@ final class PostedMessage {
     }
 
     private static TimeLimit limit(String topic, Ticker ticker) {
-        var left =
-                CallScope.current()
-                        .remaining(ticker)
-                        .filter(own -> own.compareTo(POST_TIMEOUT) < 0);
-        var duration = left.orElse(POST_TIMEOUT);
+        var timeout = Breakpoints.outlast(POST_TIMEOUT);
+        var left = CallScope.current().remaining(ticker).filter(own -> own.compareTo(timeout) < 0);
+        var duration = left.orElse(timeout);
         return new TimeLimit(
                 ticker.nanos() + duration.toNanos(),
                 left.isPresent(),

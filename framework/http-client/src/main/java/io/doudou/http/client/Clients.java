@@ -2,6 +2,7 @@ package io.doudou.http.client;
 
 import io.doudou.codec.Codec;
 import io.doudou.codec.Codecs;
+import io.doudou.debug.Breakpoints;
 import io.doudou.http.ClientOptions;
 import io.doudou.http.loop.Engine;
 import io.doudou.http.retry.Breaker;
@@ -143,8 +144,8 @@ public final class Clients implements AutoCloseable {
     public static ClientLimits limits(Settings settings) {
         return new ClientLimits(
                 settings.get(ClientOptions.CONNECTIONS),
-                settings.get(ClientOptions.CONNECT_TIMEOUT),
-                settings.get(ClientOptions.ACQUIRE_TIMEOUT),
+                Breakpoints.outlast(settings.get(ClientOptions.CONNECT_TIMEOUT)),
+                Breakpoints.outlast(settings.get(ClientOptions.ACQUIRE_TIMEOUT)),
                 settings.get(ClientOptions.IDLE_TIMEOUT),
                 Math.toIntExact(settings.get(ClientOptions.RESPONSE_BYTES_MAX)),
                 Lifetime.of(settings.get(ClientOptions.CONNECTION_AGE)));

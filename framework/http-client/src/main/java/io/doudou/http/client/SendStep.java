@@ -1,5 +1,6 @@
 package io.doudou.http.client;
 
+import io.doudou.debug.Breakpoints;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
@@ -49,7 +50,7 @@ record SendStep(CallFilters filters, Duration attemptTimeout, Ticker ticker) {
 
     private TimeLimit limitOfAttempt() {
         return new TimeLimit(
-                ticker.nanos() + attemptTimeout.toNanos(),
+                ticker.nanos() + Breakpoints.outlast(attemptTimeout).toNanos(),
                 false,
                 "no response to one attempt within " + Durations.format(attemptTimeout));
     }

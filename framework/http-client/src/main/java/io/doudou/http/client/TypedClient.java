@@ -2,6 +2,7 @@ package io.doudou.http.client;
 
 import io.doudou.call.CallScope;
 import io.doudou.codec.JsonCodec;
+import io.doudou.debug.Breakpoints;
 import io.doudou.http.Call;
 import io.doudou.http.ClientOptions;
 import io.doudou.http.ErrorForm;
@@ -245,7 +246,11 @@ public final class TypedClient implements ServiceClient {
     }
 
     private TimeLimit limit(CallScope scope) {
-        var own = new TimeLimit(ticker.nanos() + timeout.toNanos(), false, timeoutMessage);
+        var own =
+                new TimeLimit(
+                        ticker.nanos() + Breakpoints.outlast(timeout).toNanos(),
+                        false,
+                        timeoutMessage);
         return scope.deadlineNanos().isEmpty()
                 ? own
                 : own.or(

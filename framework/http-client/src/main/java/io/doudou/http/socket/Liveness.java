@@ -1,5 +1,6 @@
 package io.doudou.http.socket;
 
+import io.doudou.debug.Breakpoints;
 import io.doudou.registry.Sighting;
 
 import java.util.Optional;
@@ -119,6 +120,10 @@ final class Liveness {
     }
 
     private Optional<Doubt> computeDoubt() {
+        if (Breakpoints.areExpected()) {
+            // On one machine, the connections of a process that has ended are closed anyway.
+            return Optional.empty();
+        }
         var isSilent = probeResult != ProbeResult.RESPONDS;
         if (status == Sighting.Status.DEAD) {
             return Optional.of(new Doubt(true, "the registry says that the node is dead"));

@@ -1,5 +1,6 @@
 package io.doudou.http.socket;
 
+import io.doudou.debug.Breakpoints;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
@@ -188,7 +189,9 @@ public final class NodeConnections implements Pool.Connector<ClientConnection>, 
 
     /** Starts a probe of the node, unless one is running or has just ended. */
     void probe(long nowNanos) {
-        if (nowNanos - nextProbeNanos >= 0 && isProbing.compareAndSet(false, true)) {
+        if (nowNanos - nextProbeNanos >= 0
+                && !Breakpoints.areExpected()
+                && isProbing.compareAndSet(false, true)) {
             Thread.ofVirtual().name("doudou-probe-" + service).start(this::runProbe);
         }
     }

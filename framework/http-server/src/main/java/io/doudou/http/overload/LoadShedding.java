@@ -1,5 +1,6 @@
 package io.doudou.http.overload;
 
+import io.doudou.debug.Breakpoints;
 import io.doudou.figure.Metric;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
@@ -38,7 +39,7 @@ public final class LoadShedding {
      */
     public static LoadShedding of(Settings settings, Ticker ticker, List<Route> routes) {
         var limits = limits(settings.get(HttpOptions.CONCURRENCY_ROUTES), routes);
-        var isAdaptive = settings.get(HttpOptions.LOAD_SHEDDING);
+        var isAdaptive = settings.get(HttpOptions.LOAD_SHEDDING) && !Breakpoints.areExpected();
         var shedding = new LoadShedding();
         for (var route : routes) {
             var limit = limits.get(label(route));

@@ -1,5 +1,6 @@
 package io.doudou.http.server;
 
+import io.doudou.debug.Breakpoints;
 import io.doudou.http.Filter;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
@@ -100,19 +101,23 @@ public record ServerParts(
 
     private static HttpLimits limits(Settings settings) {
         return new HttpLimits(
-                settings.get(HttpOptions.FIRST_BYTE_TIMEOUT).toNanos(),
-                settings.get(HttpOptions.HEADER_TIMEOUT).toNanos(),
-                settings.get(HttpOptions.READ_TIMEOUT).toNanos(),
-                settings.get(HttpOptions.UPLOAD_TIMEOUT).toNanos(),
-                settings.get(HttpOptions.REQUEST_TIMEOUT).toNanos(),
-                settings.get(HttpOptions.WRITE_TIMEOUT).toNanos(),
-                settings.get(HttpOptions.IDLE_TIMEOUT).toNanos(),
+                nanos(settings.get(HttpOptions.FIRST_BYTE_TIMEOUT)),
+                nanos(settings.get(HttpOptions.HEADER_TIMEOUT)),
+                nanos(settings.get(HttpOptions.READ_TIMEOUT)),
+                nanos(settings.get(HttpOptions.UPLOAD_TIMEOUT)),
+                nanos(settings.get(HttpOptions.REQUEST_TIMEOUT)),
+                nanos(settings.get(HttpOptions.WRITE_TIMEOUT)),
+                nanos(settings.get(HttpOptions.IDLE_TIMEOUT)),
                 age(settings.get(HttpOptions.CONNECTION_AGE)),
                 settings.get(HttpOptions.URI_BYTES_MAX).intValue(),
                 settings.get(HttpOptions.HEADER_BYTES_MAX).intValue(),
                 settings.get(HttpOptions.HEADER_COUNT_MAX),
                 settings.get(HttpOptions.BODY_BYTES_MAX),
                 settings.get(HttpOptions.UPLOAD_BYTES_MAX));
+    }
+
+    private static long nanos(Duration timeout) {
+        return Breakpoints.outlast(timeout).toNanos();
     }
 
     private static long age(Duration configured) {

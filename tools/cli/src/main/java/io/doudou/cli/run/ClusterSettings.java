@@ -98,6 +98,11 @@ final class ClusterSettings {
         return Ports.HOST + ":" + ports.seed();
     }
 
+    /** The address on which a process listens for a debugger. */
+    String debugger(String process) {
+        return Ports.HOST + ":" + ports.debugger(process);
+    }
+
     /** The variables of the console, through which the others join. */
     Map<String, String> ofConsole() {
         var variables = common(ports.console());
@@ -186,6 +191,16 @@ final class ClusterSettings {
         if (!name.isEmpty() && LOCAL_ADDRESS.matcher(own.text(key).orElse("")).matches()) {
             variables.put(key, "");
         }
+    }
+
+    /** The variable with which a gateway finds its files, although it runs in another folder. */
+    Map<String, String> ofStaticFiles(LocalService service) {
+        var key = GatewayOptions.STATIC.key();
+        return options.settingsIn(service.home())
+                .text(key)
+                .filter(files -> service.isGateway() && !files.isBlank())
+                .map(files -> Map.of(key, service.home().resolve(files).toString()))
+                .orElse(Map.of());
     }
 
     /**

@@ -2,6 +2,7 @@ package io.doudou.cli.run;
 
 import io.doudou.cli.live.NodesMain;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.watch.LiveProcess;
 
@@ -11,7 +12,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
@@ -20,6 +23,9 @@ final class Launcher {
 
     /** The name of the process in which all nodes run. */
     static final String SHARED = "services";
+
+    private static final String AGENT =
+            "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y,address=";
 
     /** A jar in a Maven repository: the folder of the artifact, that of the version, the file. */
     private static final Pattern JAR =
@@ -31,6 +37,7 @@ final class Launcher {
     private final Shell shell;
     private final Path work;
     private final Map<String, Integer> starts = new HashMap<>();
+    private final Map<String, String> debuggers = new ConcurrentHashMap<>();
     private int processes;
 
     /**
@@ -68,6 +75,16 @@ final class Launcher {
         for (var service : services) {
             for (var node : service.nodeNames()) {
                 var variables = new HashMap<>(settings.ofNode(node, service, services));
+                if (options.debug()) {
+                    debuggers.computeIfAbsent(
+                            options.oneProcess() ? SHARED : node, settings::debugger);
+                }
+                if (options.isInIde(service)) {
+                    continue; // It has taken its ports, so the others have the same as in any run.
+                }
+                if (options.oneProcess()) {
+                    variables.putAll(settings.ofStaticFiles(service));
+                }
                 if (options.oneProcess() && usesDatabase(jars.apply(service))) {
                     variables.putAll(settings.ofDatabase(service));
                 }
@@ -125,11 +142,29 @@ final class Launcher {
                 }
             }
         }
-        var process = new ServiceProcess(shell, java, listener);
+        var process = new ServiceProcess(shell, forDebugging(layout, java), listener);
         for (int number = 0; number < declarations.size(); number++) {
             process.send(number, declarations.get(number));
         }
         return process;
+    }
+
+    private Program forDebugging(Layout layout, Program java) {
+        var command = new ArrayList<>(java.command());
+        if (options.expectsBreakpoints()) {
+            command.add(1, "-D" + NodesMain.BREAKPOINTS + "=true");
+        }
+        if (options.debug()) {
+            // The JVM cannot use a class cache with this agent, and prints errors about it.
+            command.removeIf(word -> word.startsWith("-XX:AOTCache"));
+            command.add(1, AGENT + debugger(layout.name()).orElseThrow());
+        }
+        return new Program(command, java.folder(), java.environment());
+    }
+
+    /** Where the process of a node listens for a debugger. Thread-safe. */
+    Optional<String> debugger(String node) {
+        return Optional.ofNullable(debuggers.get(options.oneProcess() ? SHARED : node));
     }
 
     /** The cluster refuses the name of a crashed member until it has noticed the crash. */

@@ -38,15 +38,21 @@ record Plan(Repository repository, List<LocalService> services, List<String> not
                     new LocalService(name, program, home, count, repository.isGateway(program)));
         }
         services.sort(Comparator.comparing(LocalService::name));
+        var plan = new Plan(repository, List.copyOf(services), List.copyOf(notes));
+        plan.requireServices("--nodes", nodes.keySet());
+        return plan;
+    }
+
+    /** Refuses an option that names an unknown service. */
+    void requireServices(String option, Collection<String> named) {
         var names = services.stream().map(LocalService::name).toList();
-        for (var name : nodes.keySet()) {
+        for (var name : named) {
             if (!names.contains(name)) {
                 throw Failure.usageError(
-                        "--nodes names '%s', but the services are %s"
-                                .formatted(name, String.join(", ", names)));
+                        "%s names '%s', but the services are %s"
+                                .formatted(option, name, String.join(", ", names)));
             }
         }
-        return new Plan(repository, List.copyOf(services), List.copyOf(notes));
     }
 
     /**

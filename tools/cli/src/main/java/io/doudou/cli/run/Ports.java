@@ -28,6 +28,7 @@ final class Ports implements AutoCloseable {
 
     private static final int CONSOLE = 1;
     private static final int NODES = 2;
+    private static final int DEBUGGERS = NODES + BLOCK / 2;
     private static final int SEED = BLOCK - 2;
     private static final int CLAIM = BLOCK - 1;
 
@@ -37,6 +38,7 @@ final class Ports implements AutoCloseable {
     private final int seed;
     private final ServerSocket claim;
     private final Map<String, Integer> nodes = new HashMap<>();
+    private final Map<String, Integer> debuggers = new HashMap<>();
 
     private Ports(int first, int seed, ServerSocket claim) {
         this.first = first;
@@ -131,12 +133,31 @@ final class Ports implements AutoCloseable {
 
     /** The port of a node, which it keeps for the whole run; 0 if the block is full. */
     int node(String name) {
-        return nodes.computeIfAbsent(name, _ -> first == 0 ? 0 : nextFree());
+        return nodes.computeIfAbsent(name, _ -> first == 0 ? 0 : nextFree(NODES));
     }
 
-    private int nextFree() {
-        return IntStream.range(first + NODES, first + SEED)
-                .filter(port -> !nodes.containsValue(port) && isFree(port))
+    /** The port on which a process listens for a debugger, which it keeps for the whole run. */
+    int debugger(String process) {
+        return debuggers.computeIfAbsent(
+                process,
+                _ -> {
+                    int port = first == 0 ? 0 : nextFree(DEBUGGERS);
+                    return port == 0 ? anyPort() : port;
+                });
+    }
+
+    private static int anyPort() {
+        try (var socket = listen(0)) {
+            return socket.getLocalPort();
+        } catch (IOException none) {
+            throw new Failure("no port is free for a debugger: " + none.getMessage(), none);
+        }
+    }
+
+    private int nextFree(int offset) {
+        return IntStream.range(first + offset, first + SEED)
+                .filter(port -> !nodes.containsValue(port) && !debuggers.containsValue(port))
+                .filter(Ports::isFree)
                 .findFirst()
                 .orElse(0);
     }

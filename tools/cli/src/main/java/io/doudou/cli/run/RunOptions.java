@@ -20,13 +20,17 @@ import java.util.regex.Pattern;
  * @param port the first port; 0 for any free ones
  * @param arguments the command line of all services
  * @param environment the variables of the command
+ * @param debug whether each process listens for a debugger
+ * @param ide the names of the services that the user starts
  */
 public record RunOptions(
         boolean oneProcess,
         Map<String, Integer> nodes,
         OptionalInt port,
         List<String> arguments,
-        Map<String, String> environment) {
+        Map<String, String> environment,
+        boolean debug,
+        List<String> ide) {
 
     private static final int NODES_MAX = 20;
 
@@ -56,7 +60,38 @@ public record RunOptions(
                 arguments.add(allowed(word));
             }
         }
-        return new RunOptions(oneProcess, counts(nodes), port, List.copyOf(arguments), environment);
+        return new RunOptions(
+                oneProcess,
+                counts(nodes),
+                port,
+                List.copyOf(arguments),
+                environment,
+                false,
+                List.of());
+    }
+
+    /**
+     * The same with {@code --debug} and {@code --ide}.
+     *
+     * @throws Failure when a service of the IDE is to have several nodes
+     */
+    public RunOptions debugging(boolean listens, List<String> inIde) {
+        for (var name : inIde) {
+            if (nodes.getOrDefault(name, 1) > 1) {
+                throw Failure.usageError(
+                        "--ide and --nodes both name '%s'; leave out one".formatted(name));
+            }
+        }
+        return new RunOptions(
+                oneProcess, nodes, port, arguments, environment, listens, List.copyOf(inIde));
+    }
+
+    boolean expectsBreakpoints() {
+        return debug || !ide.isEmpty();
+    }
+
+    boolean isInIde(LocalService service) {
+        return ide.contains(service.name());
     }
 
     private static int port(String text) {

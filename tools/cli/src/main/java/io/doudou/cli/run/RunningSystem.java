@@ -11,6 +11,7 @@ import io.doudou.cli.project.Reactor;
 import io.doudou.cli.project.RepositoryBuild;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.debug.Breakpoints;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -80,6 +81,7 @@ public final class RunningSystem implements AutoCloseable {
             // Maven names the classes of modules by their real paths.
             this.folder = folder.toRealPath();
             this.plan = Plan.of(this.folder, options.nodes());
+            plan.requireServices("--ide", options.ide());
             this.work = Files.createTempDirectory("doudou-run-").toRealPath();
         } catch (IOException broken) {
             throw new Failure("cannot prepare the run: " + broken, broken);
@@ -138,19 +140,21 @@ public final class RunningSystem implements AutoCloseable {
 
     private void run(Optional<Visitor> visitor) throws InterruptedException {
         introduce();
+        prepareDebugging();
         try (var ports = Ports.claim(options.port());
                 var _ = new OwnLog(log)) {
             var cluster = new ClusterSettings(folder, options, ports);
             var launcher = new Launcher(folder, options, cluster, shell, work);
-            try (var own = new OwnNodes(cluster, work.resolve("console"), log);
+            try (var ide = new IdeServices(options, cluster);
+                    var own = new OwnNodes(cluster, work.resolve("console"), log);
                     var nodes =
                             new Nodes(
                                     launcher,
                                     log,
                                     START_TIMEOUT,
-                                    all -> settled(own, cluster, all));
+                                    all -> settled(own, cluster, all, rows(all, launcher, ide)));
                     var files = new WatchedFiles(folder, plan)) {
-                var parts = new Parts(cluster, launcher, own, nodes);
+                var parts = new Parts(cluster, launcher, ide, own, nodes);
                 update(parts, plan.services());
                 ConsoleAddress.announce(folder, own.awaitConsole());
                 nodes.open();
@@ -164,11 +168,16 @@ public final class RunningSystem implements AutoCloseable {
         }
     }
 
-    private record Parts(ClusterSettings cluster, Launcher launcher, OwnNodes own, Nodes nodes) {}
+    private record Parts(
+            ClusterSettings cluster,
+            Launcher launcher,
+            IdeServices ide,
+            OwnNodes own,
+            Nodes nodes) {}
 
     private void introduce() {
-        var names = plan.services().stream().map(LocalService::name).toList();
-        say("running " + String.join(", ", names));
+        var names = started(plan.services()).stream().map(LocalService::name).toList();
+        say("running " + (names.isEmpty() ? "the console" : String.join(", ", names)));
         plan.notes().forEach(this::say);
         log.add(options.oneProcess() ? Launcher.SHARED : OwnLog.NAME);
         for (var service : plan.services()) {
@@ -177,6 +186,26 @@ public final class RunningSystem implements AutoCloseable {
             if (Files.exists(home.resolve(".env.example")) && !Files.exists(home.resolve(".env"))) {
                 terminal.warning(
                         service.name() + " has no .env; copy its .env.example to use that");
+            }
+        }
+    }
+
+    /** Those of some services that this command builds and starts. */
+    private List<LocalService> started(List<LocalService> services) {
+        return services.stream().filter(service -> !options.isInIde(service)).toList();
+    }
+
+    private void prepareDebugging() {
+        if (options.expectsBreakpoints()) {
+            Breakpoints.expect(); // For the gateway and the console.
+            say("timeouts wait for breakpoints, so a call that hangs does not fail");
+        }
+        for (var name : List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
+            if (options.environment().getOrDefault(name, "").contains("jdwp")) {
+                terminal.warning(
+                        name
+                                + " gives all processes the same debugger options; remove them, and"
+                                + " use --debug");
             }
         }
     }
@@ -239,9 +268,10 @@ public final class RunningSystem implements AutoCloseable {
     }
 
     /** Builds some services and reloads those whose code has changed. */
-    private void update(Parts parts, List<LocalService> affected) throws InterruptedException {
+    private void update(Parts parts, List<LocalService> changed) throws InterruptedException {
+        var affected = started(changed);
         var open = new ArrayList<>(affected);
-        updateGateway(parts, affected);
+        updateGateway(parts, changed);
         parts.nodes().hold(affected);
         try {
             synchronized (compilers) {
@@ -295,7 +325,8 @@ public final class RunningSystem implements AutoCloseable {
                         .layouts(plan.services(), it -> jars.getOrDefault(it.name(), List.of()));
         var forced = new HashSet<>(mustReload);
         forced.retainAll(built.keySet());
-        parts.nodes().update(plan.services(), layouts, built, forced);
+        parts.ide().update(plan.services());
+        parts.nodes().update(started(plan.services()), layouts, built, forced);
         mustReload.removeAll(forced);
     }
 
@@ -312,12 +343,26 @@ public final class RunningSystem implements AutoCloseable {
         }
     }
 
-    private void settled(OwnNodes own, ClusterSettings cluster, Map<String, String> statuses) {
+    private static Map<String, String> rows(
+            Map<String, String> statuses, Launcher launcher, IdeServices ide) {
+        var rows = new LinkedHashMap<>(statuses);
+        rows.replaceAll(
+                (node, status) ->
+                        status + launcher.debugger(node).map("  debugger "::concat).orElse(""));
+        rows.putAll(ide.statuses());
+        return rows;
+    }
+
+    private void settled(
+            OwnNodes own,
+            ClusterSettings cluster,
+            Map<String, String> statuses,
+            Map<String, String> rows) {
         var entrances = new LinkedHashMap<String, String>();
         Optional.ofNullable(statuses.get(ClusterSettings.frontDoor(plan.services())))
                 .ifPresent(address -> entrances.put(OwnNodes.FRONT_DOOR, address));
         entrances.putAll(own.addresses());
-        table.print(statuses, entrances, cluster.clusterOptions());
+        table.print(rows, entrances, cluster.clusterOptions());
         if (!isWarm.getAndSet(true)) {
             var all = new HashMap<>(statuses);
             all.putAll(entrances);
@@ -328,7 +373,7 @@ public final class RunningSystem implements AutoCloseable {
 
     /** The first compilation is slow, so it is done before the first save, after the start. */
     private void warmUp() {
-        var programs = plan.services().stream().map(LocalService::module).toList();
+        var programs = started(plan.services()).stream().map(LocalService::module).toList();
         var current = build;
         try {
             programs.forEach(program -> warmUp(current, program));

@@ -74,6 +74,50 @@ class ClusterSettingsTest {
                 .hasMessageStartingWith("--nodes must");
     }
 
+    @Test
+    void aGatewayInASharedProcessFindsItsStaticFiles(@TempDir Path folder) throws IOException {
+        service(folder, "door", "GDD_GATEWAY_STATIC=public");
+        var found = Plan.of(folder, Map.of()).services().getFirst();
+        var door = new LocalService("door", found.module(), found.home(), 1, true);
+        var options = RunOptions.of(true, List.of(), List.of(), Map.of());
+
+        try (var ports = Ports.claim(OptionalInt.of(0))) {
+            var shared =
+                    launcher(folder, options, ports)
+                            .layouts(List.of(door), _ -> List.of())
+                            .getFirst();
+
+            assertThat(shared.nodes().get("door").variables())
+                    .containsEntry("GDD_GATEWAY_STATIC", door.home().resolve("public").toString());
+        }
+    }
+
+    @Test
+    void aServiceInTheIdeMovesNoPortOfAnother(@TempDir Path folder) throws IOException {
+        service(folder, "orders", "");
+        service(folder, "users", "");
+        var all = Plan.of(folder, Map.of()).services();
+
+        try (var ports = Ports.claim(21_000, 50)) {
+            var launcher = launcher(folder, DEFAULTS.debugging(true, List.of("orders")), ports);
+
+            assertThat(launcher.layouts(all, _ -> List.of()))
+                    .extracting(Launcher.Layout::name)
+                    .containsExactly("users");
+            assertThat(ports.node("users")).isGreaterThan(ports.node("orders"));
+            assertThat(ports.debugger("orders"))
+                    .isBetween(ports.gateway() + 52, ports.debugger("users") - 1);
+            assertThat(launcher.debugger("users")).hasValue("127.0.0.1:" + ports.debugger("users"));
+        }
+        assertThatThrownBy(() -> options(List.of("orders=2")).debugging(false, List.of("orders")))
+                .hasMessageStartingWith("--ide and --nodes both name 'orders'");
+    }
+
+    private static Launcher launcher(Path folder, RunOptions options, Ports ports) {
+        var settings = new ClusterSettings(folder, options, ports);
+        return new Launcher(folder, options, settings, new FakeProcesses(), folder);
+    }
+
     private static RunOptions options(List<String> nodes, String... settings) {
         return RunOptions.of(false, nodes, List.of(settings), Map.of());
     }
