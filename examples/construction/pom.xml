@@ -18,6 +18,8 @@
 
   <properties>
     <avaje.inject.version>12.4</avaje.inject.version>
+    <micrometer.version>1.18.0</micrometer.version>
+    <micrometer.tracing.version>1.8.0</micrometer.tracing.version>
     <spring.boot.version>4.2.0</spring.boot.version>
   </properties>
 
@@ -39,6 +41,44 @@
     <dependency>
       <groupId>io.doudou</groupId>
       <artifactId>doudou-testkit</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- For the recipes of a service beside Spring MVC and Micrometer. -->
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-webmvc</artifactId>
+      <version>${spring.boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-actuator</artifactId>
+      <version>${spring.boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-micrometer-tracing-brave</artifactId>
+      <version>${spring.boot.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-tracing-bridge-brave</artifactId>
+      <version>${micrometer.tracing.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <!-- Without Spring's BOM, its SLF4J 1.7 would replace the one that Logback needs. -->
+        <exclusion>
+          <groupId>org.slf4j</groupId>
+          <artifactId>slf4j-api</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-registry-prometheus</artifactId>
+      <version>${micrometer.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>

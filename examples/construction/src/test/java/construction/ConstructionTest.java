@@ -29,8 +29,7 @@ class ConstructionTest {
 
     @Test
     void classesAreBeansOfSpring() {
-        try (var context =
-                SpringApplication.run(BySpring.class, "--host", "127.0.0.1", "--port", "0")) {
+        try (var context = SpringApplication.run(BySpring.class, "--gdd.port=0")) {
             assertThat(greeting(context.getBean(Application.class))).isEqualTo("Hello, Ada!");
         }
     }

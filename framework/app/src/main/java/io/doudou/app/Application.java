@@ -1,6 +1,7 @@
 package io.doudou.app;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
 import io.doudou.broker.Broker;
@@ -174,7 +175,11 @@ public final class Application implements AutoCloseable, ServiceClients {
      * @throws IllegalArgumentException if a setting is invalid
      */
     public static Application with(Settings settings) {
-        return open(settings, Plugins.find(), Launch.silent(settings), null, Ticker.system());
+        var plugins = Plugins.find();
+        if (settings.hasProperties()) {
+            Launch.warnOfUnknownNames(settings, plugins);
+        }
+        return open(settings, plugins, Launch.silent(settings), null, Ticker.system());
     }
 
     /**
@@ -334,6 +339,19 @@ public final class Application implements AutoCloseable, ServiceClients {
     public Application check(Check check) {
         checkNotStarted();
         resources.add(check);
+        return this;
+    }
+
+    /**
+     * Adds the metrics of a library to {@code /go-doudou/prometheus}; for Micrometer, {@code
+     * app.metrics(registry::scrape)}. Call before {@link #start} or {@link #run}.
+     *
+     * @param scrape returns them in the text format 0.0.4 of Prometheus; is called for each scrape
+     */
+    @Experimental
+    public Application metrics(Supplier<String> scrape) {
+        checkNotStarted();
+        resources.addMetrics(scrape);
         return this;
     }
 

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** The view of an application that management extensions get. */
 record ApplicationView(
@@ -127,6 +128,11 @@ record ApplicationView(
                                             check.inspection().look(context);
                                             return check;
                                         }));
+    }
+
+    @Override
+    public List<Supplier<String>> libraryMetrics() {
+        return resources.libraryMetrics();
     }
 
     @Override

@@ -99,6 +99,11 @@ record Launch(Settings settings, @Nullable Logging logging) {
                 : List.of();
     }
 
+    /** The host of an embedded application does not know which of its properties are misspelled. */
+    static void warnOfUnknownNames(Settings settings, Plugins plugins) {
+        settings.warnings(plugins.options()).forEach(warning -> LOG.log(Level.WARNING, warning));
+    }
+
     /** For an embedded application, which leaves the logging of its host unchanged. */
     static Launch silent(Settings settings) {
         return new Launch(settings, null);

@@ -12,6 +12,7 @@ import io.doudou.task.WorkerStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * The resources, health checks and stop actions of a program, and the connections that they use.
@@ -21,6 +22,7 @@ final class ProgramResources implements Feature {
     private final Connections connections;
     private final Resources resources = new Resources();
     private final List<Check> checks = new ArrayList<>();
+    private final List<Supplier<String>> libraryMetrics = new ArrayList<>();
     private final StopTasks stopTasks = new StopTasks();
 
     ProgramResources(Connections connections) {
@@ -40,6 +42,14 @@ final class ProgramResources implements Feature {
 
     List<Check> checks() {
         return List.copyOf(checks);
+    }
+
+    void addMetrics(Supplier<String> scrape) {
+        libraryMetrics.add(scrape);
+    }
+
+    List<Supplier<String>> libraryMetrics() {
+        return List.copyOf(libraryMetrics);
     }
 
     void beforeStop(Runnable action) {

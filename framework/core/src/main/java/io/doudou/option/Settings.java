@@ -84,6 +84,30 @@ public final class Settings {
     }
 
     /**
+     * Takes the settings from the properties of a framework such as Spring Boot, and then from
+     * {@code .env} files. {@code gdd.db.url}, {@code gdd.db-url} and {@code gdd.dbUrl} all mean
+     * {@code GDD_DB_URL}.
+     *
+     * @param properties of several that mean the same, the first one counts
+     * @throws IllegalArgumentException for a list, or when a file cannot be read
+     */
+    @Experimental
+    public static Settings ofProperties(Map<String, String> properties) {
+        var variables = PropertyNames.variables(properties);
+        var loaded = load(new String[0], variables, Path.of(""));
+        var sources = new ArrayList<>(loaded.sources);
+        // In the place of the environment, which follows the command line.
+        sources.set(1, SettingsSource.of(PropertyNames.ORIGIN, variables));
+        return new Settings(sources, Map.of(), List.of(), loaded.files);
+    }
+
+    /** Whether these settings come from {@link #ofProperties}. */
+    @Experimental
+    public boolean hasProperties() {
+        return sources.size() > 1 && sources.get(1).origin().equals(PropertyNames.ORIGIN);
+    }
+
+    /**
      * Like {@link #load}, for a program that shows all mistakes at once: an argument or a file that
      * cannot be read is ignored, and listed in {@link #mistakes}.
      */

@@ -173,6 +173,21 @@ public final class ClientOptions {
      */
     public static final Option<String> RPC_CODEC = Option.text("GDD_RPC_CODEC", "json");
 
+    /**
+     * Sends a new {@code traceparent} with calls that have none, so that the trace goes on through
+     * services of other frameworks. Off: these begin traces of their own, and decide which to
+     * sample.
+     */
+    public static final Option<Boolean> TRACE_START = Option.flag("GDD_CLIENT_TRACE_START", true);
+
+    /**
+     * The percentage of the traces of {@code GDD_CLIENT_TRACE_START} that are marked as sampled.
+     * Services of other frameworks export exactly those, so set it to their own rate; that of
+     * Spring Boot is 10. The console records all.
+     */
+    public static final Option<Integer> TRACE_PERCENT =
+            Option.integer("GDD_CLIENT_TRACE_PERCENT", 100).within(0, 100);
+
     /** All of these options, for the configuration page and unknown-name warnings. */
     public static final List<Option<?>> ALL =
             List.of(
@@ -196,6 +211,8 @@ public final class ClientOptions {
                     OWN_KEY,
                     PROXY,
                     PROXY_EXCEPT,
+                    TRACE_START,
+                    TRACE_PERCENT,
                     RPC_CODEC);
 
     private ClientOptions() {}

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * A management extension: pages and endpoints that are added to the server beside the user's
@@ -170,6 +171,12 @@ public interface Surface {
 
         /** The metrics of resources (such as a database), jobs and access control. */
         default List<Figure> figures() {
+            return List.of();
+        }
+
+        /** The sources of more metrics, in the text format of Prometheus. */
+        @Experimental
+        default List<Supplier<String>> libraryMetrics() {
             return List.of();
         }
 

@@ -42,7 +42,8 @@ final class PageHandlers {
                         Recording.of(application)::calls,
                         registryView,
                         application::workers,
-                        () -> List.copyOf(application.figures()));
+                        () -> List.copyOf(application.figures()),
+                        new LibraryMetrics(application.libraryMetrics()));
         this.registry = new RegistryPage(registryView, () -> !application.isStopping(), ticker);
         this.events = new EventsPage(application);
         this.logLevels = application.logLevels().map(LogLevelPage::new);

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 
 /**
  * Serves all metrics in the text format of Prometheus: requests, registry, background work, the
- * application's own, and the JVM.
+ * application's own, those of libraries, and the JVM.
  *
  * <p>The request metrics are written here and not by the client library, which would append {@code
  * _total} to {@code response_status}; dashboards of go-doudou expect the name without it.
@@ -40,6 +40,7 @@ final class Prometheus implements Handler {
     private final Roster registryView;
     private final Supplier<List<WorkerStatus>> workers;
     private final Supplier<List<Metric>> metrics;
+    private final LibraryMetrics libraries;
     private final PrometheusRegistry jvm = new PrometheusRegistry();
     private final AtomicBoolean jvmIsRegistered = new AtomicBoolean();
     private final PrometheusTextFormatWriter writer =
@@ -50,25 +51,29 @@ final class Prometheus implements Handler {
             Supplier<List<CallTotals>> calls,
             Roster registryView,
             Supplier<List<WorkerStatus>> workers,
-            Supplier<List<Metric>> metrics) {
+            Supplier<List<Metric>> metrics,
+            LibraryMetrics libraries) {
         this.requests = requests;
         this.calls = calls;
         this.registryView = registryView;
         this.workers = workers;
         this.metrics = metrics;
+        this.libraries = libraries;
     }
 
     @Override
     public Response handle(Request request) throws IOException {
         registerJvm();
-        var out = new ByteArrayOutputStream();
-        out.writeBytes(requestText().getBytes(UTF_8));
-        out.writeBytes(callText().getBytes(UTF_8));
-        out.writeBytes(registryText().getBytes(UTF_8));
-        out.writeBytes(MetricsText.of(WorkerStatus.figures(workers.get())).getBytes(UTF_8));
-        out.writeBytes(MetricsText.of(metrics.get()).getBytes(UTF_8));
-        writer.write(out, jvm.scrape());
-        return Response.of(200, writer.getContentType(), out.toByteArray());
+        var own =
+                requestText()
+                        + callText()
+                        + registryText()
+                        + MetricsText.of(WorkerStatus.figures(workers.get()))
+                        + MetricsText.of(metrics.get());
+        var ofJvm = new ByteArrayOutputStream();
+        writer.write(ofJvm, jvm.scrape());
+        var page = libraries.between(own, ofJvm.toString(UTF_8));
+        return Response.of(200, writer.getContentType(), page.getBytes(UTF_8));
     }
 
     /**

@@ -25,7 +25,12 @@ import java.util.function.Function;
 public final class CallFilters {
 
     private final List<CallFilter> list = new CopyOnWriteArrayList<>();
+    private final TraceStart traceStart;
     private volatile @Nullable Tracing tracing;
+
+    CallFilters(TraceStart traceStart) {
+        this.traceStart = traceStart;
+    }
 
     /** Adds a filter inside of the present ones. */
     public void add(CallFilter filter) {
@@ -50,11 +55,12 @@ public final class CallFilters {
             Function<Outgoing, NodeResponse> send) {
         var recorder = tracing;
         if (recorder == null && list.isEmpty()) {
-            return send.apply(request);
+            return send.apply(traceStart.applyTo(request));
         }
         var attempt = new Attempt(service, node, number, request);
         if (recorder != null && list.isEmpty()) {
-            return TracedAttempt.run(recorder, attempt, null, send);
+            return TracedAttempt.run(
+                    recorder, attempt, null, each -> send.apply(traceStart.applyTo(each)));
         }
         var chain = new Chain(attempt, send);
         return recorder == null
@@ -72,10 +78,11 @@ public final class CallFilters {
             Function<Outgoing, NodeResponse> send) {
         var recorder = tracing;
         if (recorder == null) {
-            return send.apply(request);
+            return send.apply(traceStart.applyTo(request));
         }
         var attempt = new Attempt(service, node, number, request);
-        return TracedAttempt.run(recorder, attempt, protocol, send);
+        return TracedAttempt.run(
+                recorder, attempt, protocol, each -> send.apply(traceStart.applyTo(each)));
     }
 
     /** Records a call that failed without an attempt, as when its service has no node. */
@@ -117,7 +124,7 @@ public final class CallFilters {
             if (index < list.size()) {
                 list.get(index).around(attempt, () -> step(index + 1));
             } else {
-                var received = send.apply(attempt.request());
+                var received = send.apply(traceStart.applyTo(attempt.request()));
                 attempt.answered(received.status());
                 response = received;
             }

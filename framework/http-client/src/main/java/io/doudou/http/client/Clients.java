@@ -71,7 +71,7 @@ public final class Clients implements AutoCloseable {
     private final Ticker ticker;
     private final Workers workers;
     private final Future<?> cleanupTask;
-    private final CallFilters filters = new CallFilters();
+    private final CallFilters filters;
     private final Map<String, BalancedClient> clients = new ConcurrentHashMap<>();
     private final Queue<BalancedClient> selectionClients = new ConcurrentLinkedQueue<>();
     private final Map<String, NodeConnections> direct = new ConcurrentHashMap<>();
@@ -118,6 +118,7 @@ public final class Clients implements AutoCloseable {
         this.codecs = codecs;
         this.defaultCodec = settings.get(ClientOptions.RPC_CODEC);
         this.random = random;
+        this.filters = new CallFilters(new TraceStart(settings, random));
         this.ticker = ticker;
         this.workers = new Workers(ticker);
         this.proxies = new ForwardProxies(settings);

@@ -10,6 +10,7 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.items.ItemFormat;
 import io.doudou.http.text.HeaderNames;
+import io.doudou.http.wire.PlaceholderParent;
 import io.doudou.http.wire.ScopeHeaders;
 import io.doudou.time.Ticker;
 
@@ -61,7 +62,7 @@ public record Scope(Ticker ticker, Deadline deadline, RequestIds ids, Set<String
         return new CallScope(
                 ids.of(headers.get(HeaderNames.REQUEST_ID)),
                 deadline(headers),
-                Optional.ofNullable(headers.get(HeaderNames.TRACE_PARENT)),
+                PlaceholderParent.unlessPlaceholder(headers.get(HeaderNames.TRACE_PARENT)),
                 traceState(headers),
                 metadata(headers));
     }

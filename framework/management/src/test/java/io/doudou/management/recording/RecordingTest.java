@@ -50,7 +50,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
@@ -71,14 +70,14 @@ class RecordingTest {
 
     @Test
     void aFailureIsOneTraceAcrossNodesWithoutTheValuesOfTheRequest() throws Exception {
-        var headers = new CopyOnWriteArrayList<Set<String>>();
+        var headers = new CopyOnWriteArrayList<String>();
         var stock =
                 application()
                         .serve(
                                 service(
                                         "stock",
                                         request -> {
-                                            headers.add(request.headers().names());
+                                            headers.addAll(request.headers().all("traceparent"));
                                             LOG.log(Level.INFO, "counting {0}", "shelves");
                                             throw new IllegalStateException("no shelf");
                                         }));
@@ -109,9 +108,7 @@ class RecordingTest {
                 .startsWith("java.lang.IllegalStateException: no shelf\n\tat ");
         assertThat(cause.logs()).extracting(Span.Log::message).containsExactly("counting shelves");
         assertThat(spans.toString()).doesNotContain("secret");
-        assertThat(headers.getFirst())
-                .as("sampling is not decided here")
-                .doesNotContain("traceparent");
+        assertThat(headers).singleElement().asString().startsWith("00-" + cause.traceId());
         assertThat(ofShop.search(new TraceQuery(View.FAILED, "", "shop", "stock", "", "5xx", 9)))
                 .extracting(TraceSummary::requestId)
                 .containsExactly("r-1");
