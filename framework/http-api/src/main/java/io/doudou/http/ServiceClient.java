@@ -1,5 +1,7 @@
 package io.doudou.http;
 
+import java.time.Duration;
+import io.doudou.api.Experimental;
 import io.doudou.api.Api;
 import io.doudou.codec.JsonCodec;
 import io.doudou.fault.Unknown;
@@ -61,6 +63,26 @@ public interface ServiceClient {
      */
     default ServiceClient at(String server) {
         return this;
+    }
+
+    /**
+     * Returns a copy whose calls have this timeout in place of {@link ClientOptions#TIMEOUT}. It
+     * shares the connections and circuit breakers, so a copy for a single call is cheap.
+     *
+     * @throws IllegalArgumentException unless the timeout is longer than 0, and at most 365 days
+     */
+    @Experimental
+    default ServiceClient withTimeout(Duration timeout) {
+        throw new UnsupportedOperationException(getClass().getName() + " has no timeouts");
+    }
+
+    /**
+     * Returns a copy whose calls throw {@link io.doudou.fault.Unreachable} at once while the circuit
+     * breakers of all nodes are open. Other clients send such calls anyway.
+     */
+    @Experimental
+    default ServiceClient failFast() {
+        throw new UnsupportedOperationException(getClass().getName() + " has no circuit breakers");
     }
 
     /** Executes a call that returns nothing. */

@@ -30,10 +30,10 @@ record ChoiceStep(BreakerStep next) {
         if (result == null) {
             result = atBest(call, all, Candidate::admits, each -> next.run(call, each));
         }
-        if (result == null) {
+        if (result == null && !call.limit().failsFast()) {
             result = atBest(call, all, _ -> true, each -> next.bypass(call, each));
         }
-        return result != null ? result : noNode(call.service(), all);
+        return result != null ? result : noNode(call, all);
     }
 
     /** The usual case, whose cost does not depend on the number of nodes. */
@@ -85,16 +85,21 @@ record ChoiceStep(BreakerStep next) {
         return passed.isEmpty() ? all : passed;
     }
 
-    private static Failed noNode(String service, Candidates all) {
-        var failure = new Unreachable(reason(service, all));
+    private static Failed noNode(BalancedCall call, Candidates all) {
+        var failure = new Unreachable(reason(call, all));
         // The failure concerns no single node.
-        failure.initOrigin(service, "");
+        failure.initOrigin(call.service(), "");
         return new Failed(Verdict.NONE, false, failure);
     }
 
-    private static String reason(String service, Candidates all) {
+    private static String reason(BalancedCall call, Candidates all) {
+        var service = call.service();
         var nodes = all.nodes();
         var known = all.view().known();
+        if (!nodes.isEmpty() && call.limit().failsFast()) {
+            return "all nodes of %s have failed repeatedly, so this client fails fast until a trial call succeeds: %s"
+                    .formatted(service, nodes.stream().map(Node::address).toList());
+        }
         if (!nodes.isEmpty()) {
             return "all nodes of %s have failed repeatedly, and %s calls already wait for a response of each: %s"
                     .formatted(

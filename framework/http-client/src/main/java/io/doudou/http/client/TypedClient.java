@@ -43,11 +43,15 @@ public final class TypedClient implements ServiceClient {
     /** Lets a server that is asked for a file or a stream respond with an error in JSON. */
     private static final String OTHER_TYPES = ", */*;q=0.1";
 
+    /** Keeps a deadline in nanoseconds far from overflow. */
+    private static final Duration TIMEOUT_MAX = Duration.ofDays(365);
+
     private final Function<String, Client> servers;
     private final String server;
     private final ThirdPartyMetadata metadata;
     private final Duration timeout;
     private final String timeoutMessage;
+    private final boolean failsFast;
     private final boolean gzip;
     private final int itemBytesMax;
     private final Ticker ticker;
@@ -58,6 +62,7 @@ public final class TypedClient implements ServiceClient {
             Function<String, Client> servers,
             String server,
             Duration timeout,
+            boolean failsFast,
             boolean gzip,
             int itemBytesMax,
             Ticker ticker,
@@ -69,6 +74,7 @@ public final class TypedClient implements ServiceClient {
         this.itemBytesMax = itemBytesMax;
         this.timeout = timeout;
         this.timeoutMessage = "no response within " + Durations.format(timeout);
+        this.failsFast = failsFast;
         this.gzip = gzip;
         this.ticker = ticker;
     }
@@ -85,6 +91,7 @@ public final class TypedClient implements ServiceClient {
                 servers,
                 "",
                 settings.get(ClientOptions.TIMEOUT),
+                false,
                 settings.get(ClientOptions.GZIP),
                 Clients.limits(settings).responseBytesMax(),
                 ticker,
@@ -94,13 +101,27 @@ public final class TypedClient implements ServiceClient {
     @Override
     public ServiceClient errors(ErrorForm<?> form) {
         return new TypedClient(
-                metadata, servers, server, timeout, gzip, itemBytesMax, ticker, form);
+                metadata, servers, server, timeout, failsFast, gzip, itemBytesMax, ticker, form);
     }
 
     @Override
     public ServiceClient at(String other) {
         return new TypedClient(
-                metadata, servers, other, timeout, gzip, itemBytesMax, ticker, errors);
+                metadata, servers, other, timeout, failsFast, gzip, itemBytesMax, ticker, errors);
+    }
+
+    @Override
+    public ServiceClient withTimeout(Duration other) {
+        if (!other.isPositive() || other.compareTo(TIMEOUT_MAX) > 0) {
+            throw new IllegalArgumentException(
+                    "the timeout is %s, but must be longer than 0 and at most %d days".formatted(other, TIMEOUT_MAX.toDays()));
+        }
+        return new TypedClient(metadata, servers, server, other, failsFast, gzip, itemBytesMax, ticker, errors);
+    }
+
+    @Override
+    public ServiceClient failFast() {
+        return new TypedClient(metadata, servers, server, timeout, true, gzip, itemBytesMax, ticker, errors);
     }
 
     @Override
@@ -218,7 +239,8 @@ public final class TypedClient implements ServiceClient {
     }
 
     private NodeResponse response(Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {
-        return ResponseReader.requireSuccess(servers.apply(server).send(request, limit, shape));
+        var chosen = failsFast ? limit.failingFast() : limit;
+        return ResponseReader.requireSuccess(servers.apply(server).send(request, chosen, shape));
     }
 
     /**

@@ -28,6 +28,7 @@ abstract class RegisteredNodesTest {
     private final Map<String, RawNode> nodes = new HashMap<>();
     final Engine engine = Engine.start();
     final ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor();
+    final Ticker ticker;
     final Clients clients;
 
     /**
@@ -38,6 +39,7 @@ abstract class RegisteredNodesTest {
     }
 
     RegisteredNodesTest(Settings settings, Ticker clock) {
+        ticker = clock;
         clients =
                 new Clients(
                         settings,
