@@ -1,5 +1,8 @@
 package io.doudou.cli.live;
 
+import java.util.Arrays;
+import java.util.Objects;
+import java.net.BindException;
 import io.doudou.app.LivePort;
 
 import java.io.IOException;
@@ -19,18 +22,22 @@ import java.util.stream.Stream;
 /**
  * Runs one version of the service's code at a time in this process. The libraries stay loaded; for
  * each version the project's classes are loaded by a new class loader, after the previous version
- * has stopped, or two seconds have passed. Not thread-safe.
+ * has stopped, or two seconds have passed. If that version has left a server of its own behind, the process is restarted instead. Not thread-safe.
  */
 final class LiveCode implements AutoCloseable {
 
     /** The longest wait for the previous version's shutdown, and again for its main thread. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
+    /** The causes of an exception may form a cycle. */
+    private static final int CAUSES_MAX = 50;
+
     private static final String OWN_PACKAGE = LiveCode.class.getPackageName();
 
     private final String[] arguments;
     private final PrintStream out;
     private final LivePort port;
+    private final ProcessExit exit;
     private final Listener listener;
     private Optional<Version> running = Optional.empty();
     private volatile long heldNanos;
@@ -45,11 +52,12 @@ final class LiveCode implements AutoCloseable {
         default void ended(boolean failed) {}
     }
 
-    LiveCode(String[] arguments, PrintStream out) {
-        this(arguments, out, new Listener() {});
+    LiveCode(String[] arguments, PrintStream out, ProcessExit exit) {
+        this(arguments, out, exit, new Listener() {});
     }
 
-    LiveCode(String[] arguments, PrintStream out, Listener listener) {
+    LiveCode(String[] arguments, PrintStream out, ProcessExit exit, Listener listener) {
+        this.exit = exit;
         this.listener = listener;
         this.arguments = arguments.clone();
         this.out = out;
@@ -75,8 +83,15 @@ final class LiveCode implements AutoCloseable {
     }
 
     private void replace(String mainClass, List<Path> folders) {
+        // After its main method has returned, a program does not learn that it is replaced.
+        var returned = running.filter(old -> !old.thread.isAlive());
         running.ifPresent(this::stop);
-        var version = new Version(mainClass, folders);
+        var left = returned.flatMap(Version::remainingThread);
+        if (left.isPresent()) {
+            restart("the previous code still runs the thread " + left.get().getName());
+            return;
+        }
+        var version = new Version(mainClass, folders, running.isPresent());
         running = Optional.of(version);
         version.thread.start();
     }
@@ -90,6 +105,12 @@ final class LiveCode implements AutoCloseable {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    private void restart(String reason) {
+        out.println("doudou: restarting the process, because " + reason);
+        port.refuse("The service is restarting.");
+        exit.restart();
     }
 
     /** Called when an application of the newest version is ready for requests. */
@@ -112,13 +133,16 @@ final class LiveCode implements AutoCloseable {
 
         private final String mainClass;
         private final URLClassLoader classes;
+        private final boolean isReload;
+        private final ThreadGroup threads = new ThreadGroup("program");
         private final Thread thread;
         private volatile boolean isReplaced;
 
-        Version(String mainClass, List<Path> folders) {
+        Version(String mainClass, List<Path> folders, boolean isReload) {
+            this.isReload = isReload;
             this.mainClass = mainClass;
             classes = new URLClassLoader(urls(folders), LiveCode.class.getClassLoader());
-            thread = Thread.ofPlatform().name("main").unstarted(this::run);
+            thread = Thread.ofPlatform().group(threads).name("main").unstarted(this::run);
             thread.setContextClassLoader(classes);
         }
 
@@ -130,8 +154,18 @@ final class LiveCode implements AutoCloseable {
                     listener.ended(false);
                 }
             } catch (Throwable failure) {
-                failed(failure);
+                if (isReload && !isReplaced && isPortInUse(failure)) {
+                    restart("the previous code may still hold a port");
+                } else {
+                    failed(failure);
+                }
             }
+        }
+
+        private static boolean isPortInUse(Throwable failure) {
+            return Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
+                    .limit(CAUSES_MAX)
+                    .anyMatch(BindException.class::isInstance);
         }
 
         private void failed(Throwable failure) {
@@ -162,6 +196,25 @@ final class LiveCode implements AutoCloseable {
             thread.join(STOP_TIMEOUT);
             if (!thread.isAlive()) {
                 close(classes);
+            }
+        }
+
+        /** A thread of this version that would keep a JVM running, and does not end soon. */
+        Optional<Thread> remainingThread() {
+            var all = new Thread[2 * threads.activeCount()];
+            return Arrays.stream(all, 0, threads.enumerate(all))
+                    // The event loops of the open port serve all versions.
+                    .filter(each -> !each.getName().startsWith("doudou-"))
+                    .filter(each -> !each.isDaemon() && !ends(each))
+                    .findFirst();
+        }
+
+        private static boolean ends(Thread other) {
+            try {
+                return other.join(STOP_TIMEOUT);
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+                return false;
             }
         }
 

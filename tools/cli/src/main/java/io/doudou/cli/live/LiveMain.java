@@ -20,8 +20,9 @@ public final class LiveMain {
      * @param arguments those of the service
      */
     public static void main(String[] arguments) throws IOException {
-        var code = new LiveCode(arguments, System.out);
-        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> end(code)));
+        var exit = new ProcessExit();
+        var code = new LiveCode(arguments, System.out, exit);
+        Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(() -> end(code, exit)));
         var commands =
                 new BufferedReader(new InputStreamReader(System.in, StandardCharsets.US_ASCII));
         for (var line = commands.readLine(); line != null; line = commands.readLine()) {
@@ -30,9 +31,9 @@ public final class LiveMain {
         System.exit(0);
     }
 
-    /** Stops the service gracefully, and exits with status 0. */
-    private static void end(LiveCode code) {
+    /** Stops the service gracefully, and exits. */
+    private static void end(LiveCode code, ProcessExit exit) {
         code.close();
-        Runtime.getRuntime().halt(0);
+        exit.halt();
     }
 }

@@ -48,6 +48,7 @@ public final class NodesMain {
     private static final Logger CLUSTER_LOG = Logger.getLogger("io.doudou.gossip.Cluster");
 
     private final String[] arguments;
+    private final ProcessExit exit = new ProcessExit();
     private final String mark = System.getProperty(MARK, "");
     private final Map<String, Node> nodes = new ConcurrentHashMap<>();
 
@@ -121,12 +122,12 @@ public final class NodesMain {
             var pair = LiveCommand.decoded(word).split("=", 2);
             variables.put(pair[0], pair[1]);
         }
-        var code = new LiveCode(arguments, System.out, new Reports(mark + " " + number + " "));
+        var code = new LiveCode(arguments, System.out, exit, new Reports(mark + " " + number + " "));
         code.runAsNode(variables, Path.of(LiveCommand.decoded(words.getFirst())));
         nodes.put(number, new Node(code, Executors.newSingleThreadExecutor()));
     }
 
-    /** Stops all nodes gracefully, and exits with status 0. */
+    /** Stops all nodes gracefully, and exits. */
     private void end() {
         var endNanos = System.nanoTime() + STOP_TIMEOUT.toNanos();
         var stopping =
@@ -140,7 +141,7 @@ public final class NodesMain {
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }
-        Runtime.getRuntime().halt(0);
+        exit.halt();
     }
 
     private record Reports(String prefix) implements LiveCode.Listener {

@@ -1,5 +1,6 @@
 package io.doudou.cli.run;
 
+import io.doudou.cli.live.ProcessExit;
 import io.doudou.cli.live.LiveCommand;
 import io.doudou.cli.live.NodesMain;
 import io.doudou.cli.run.Node.State;
@@ -265,6 +266,11 @@ final class Nodes implements AutoCloseable {
         if (closed || nodes.values().stream().noneMatch(node -> node.isIn(process))) {
             return;
         }
+        var started = processes.get(name);
+        if (status == ProcessExit.RESTART && started != null) {
+            restart(started);
+            return;
+        }
         forget(process, State.DOWN);
         // Ctrl-C reaches the processes at the same time as the command, and they end with 0.
         if (status == 0) {
@@ -274,6 +280,14 @@ final class Nodes implements AutoCloseable {
                     name,
                     "doudou: the process ended with status %d; the next save starts it again"
                             .formatted(status));
+        }
+        advance();
+    }
+
+    private void restart(Started started) {
+        forget(started.process(), State.WAITING);
+        if (!isUpdating) { // An update starts the process itself, with the newest layout.
+            startIfNeeded(started.layout());
         }
         advance();
     }

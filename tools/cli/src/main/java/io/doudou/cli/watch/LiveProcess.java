@@ -1,5 +1,8 @@
 package io.doudou.cli.watch;
 
+import java.util.function.Supplier;
+import java.util.Optional;
+import io.doudou.cli.live.ProcessExit;
 import io.doudou.cli.live.LiveCommand;
 import io.doudou.cli.live.LiveMain;
 import io.doudou.cli.project.Failure;
@@ -9,7 +12,6 @@ import io.doudou.cli.project.Service;
 import io.doudou.cli.shell.Program;
 
 import java.io.IOException;
-import java.io.Writer;
 import java.net.URISyntaxException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
@@ -22,14 +24,17 @@ import java.util.function.Function;
 /** The service process under {@code svc run -w}, and the pipe for its commands. Thread-safe. */
 public final class LiveProcess implements AutoCloseable {
 
-    private final Process process;
-    private final Writer commands;
+    private final Supplier<Process> starter;
     private final List<Path> jars;
 
-    private LiveProcess(Process process, List<Path> jars) {
-        this.process = process;
+    // Guarded by this object.
+    private Process process;
+    private Optional<LiveCommand> code = Optional.empty();
+
+    private LiveProcess(Supplier<Process> starter, List<Path> jars) {
+        this.starter = starter;
         this.jars = jars;
-        this.commands = process.outputWriter(StandardCharsets.US_ASCII);
+        this.process = starter.get();
     }
 
     /**
@@ -42,7 +47,22 @@ public final class LiveProcess implements AutoCloseable {
      */
     static LiveProcess start(
             Path folder, List<Path> jars, Path work, Function<Program, Process> start) {
-        return new LiveProcess(start.apply(program(folder, jars, work, LiveMain.class)), jars);
+        var program = program(folder, jars, work, LiveMain.class);
+        var live = new LiveProcess(() -> start.apply(program), jars);
+        live.watchExit();
+        return live;
+    }
+
+    private synchronized void watchExit() {
+        var _ = process.onExit().thenRun(this::restartIfAsked);
+    }
+
+    private synchronized void restartIfAsked() {
+        if (process.exitValue() == ProcessExit.RESTART && code.isPresent()) {
+            process = starter.get();
+            send(code.get());
+            watchExit();
+        }
     }
 
     /**
@@ -94,7 +114,11 @@ public final class LiveProcess implements AutoCloseable {
 
     /** Sends a command. It is lost if the process has ended, which {@link #isAlive} shows. */
     synchronized void send(LiveCommand command) {
+        if (command instanceof LiveCommand.Load) {
+            code = Optional.of(command);
+        }
         try {
+            var commands = process.outputWriter(StandardCharsets.US_ASCII);
             commands.write(command.line());
             commands.write('\n');
             commands.flush();
@@ -103,7 +127,7 @@ public final class LiveProcess implements AutoCloseable {
         }
     }
 
-    boolean isAlive() {
+    synchronized boolean isAlive() {
         return process.isAlive();
     }
 
@@ -114,9 +138,10 @@ public final class LiveProcess implements AutoCloseable {
 
     /** Stops the service gracefully, by closing its input. */
     @Override
-    public void close() {
+    public synchronized void close() {
+        code = Optional.empty();
         try {
-            commands.close();
+            process.getOutputStream().close();
         } catch (IOException ended) {
             // The process has stopped already.
         }
