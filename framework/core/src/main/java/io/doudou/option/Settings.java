@@ -5,7 +5,6 @@ import io.doudou.api.Experimental;
 
 import org.jspecify.annotations.Nullable;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -44,21 +43,24 @@ public final class Settings {
     private static final int ENVIRONMENT_LENGTH_MAX = 64;
 
     private static final Settings NONE =
-            new Settings(List.of(), Map.of(), List.of(), new SecretFiles(Path.of("")));
+            new Settings(List.of(), Map.of(), List.of(), List.of(), new SecretFiles(Path.of("")));
 
     private final List<SettingsSource> sources;
     private final Map<String, Object> program;
     private final List<String> unreadable;
+    private final List<String> fileWarnings;
     private final SecretFiles files;
 
     private Settings(
             List<SettingsSource> sources,
             Map<String, Object> program,
             List<String> unreadable,
+            List<String> fileWarnings,
             SecretFiles files) {
         this.sources = List.copyOf(sources);
         this.program = Map.copyOf(program);
         this.unreadable = List.copyOf(unreadable);
+        this.fileWarnings = List.copyOf(fileWarnings);
         this.files = files;
     }
 
@@ -70,7 +72,7 @@ public final class Settings {
     /**
      * Loads the settings from, in order of precedence, the command line, {@code environment},
      * {@code .env.<GDD_ENV>} and {@code .env}. A file that is not in {@code folder} is looked for
-     * in the parent folder; a missing file is not an error.
+     * in the parent folder; a missing file is not an error. In a repository with {@code doudou.defaults} 0.3.0, the files of all folders up to its root are read, and the nearest value wins.
      *
      * @param arguments {@code --name value}, {@code --name=value}, or {@code --name} for true
      * @throws IllegalArgumentException when an argument or a file cannot be read, saying which
@@ -116,52 +118,38 @@ public final class Settings {
         var sources = new ArrayList<SettingsSource>();
         sources.add(Arguments.read(arguments, unreadable));
         sources.add(SettingsSource.of("the environment", environment));
-        var general = envFile(".env", folder, unreadable);
-        var name = environment(withFile(sources, general), unreadable);
-        var specific =
-                name.isEmpty()
-                        ? Optional.<SettingsSource>empty()
-                        : envFile(".env." + name, folder, unreadable);
-        var all = withFile(withFile(sources, specific), general);
-        return new Settings(all, Map.of(), unreadable, new SecretFiles(folder));
+        var found = new SettingsFiles(folder);
+        int profileIndex = sources.size();
+        sources.addAll(envFiles(".env", found, unreadable));
+        var name = environment(sources, unreadable);
+        if (!name.isEmpty()) {
+            sources.addAll(profileIndex, envFiles(".env." + name, found, unreadable));
+        }
+        return new Settings(sources, Map.of(), unreadable, found.warnings(name), new SecretFiles(folder));
     }
 
     private static String environment(List<SettingsSource> sources, List<String> unreadable) {
         try {
-            return new Settings(sources, Map.of(), List.of(), NONE.files).get(ENVIRONMENT);
+            return new Settings(sources, Map.of(), List.of(), List.of(), NONE.files).get(ENVIRONMENT);
         } catch (IllegalArgumentException wrong) {
             unreadable.add(String.valueOf(wrong.getMessage()));
             return "";
         }
     }
 
-    private static List<SettingsSource> withFile(
-            List<SettingsSource> sources, Optional<SettingsSource> file) {
-        var more = new ArrayList<>(sources);
-        if (file.isPresent()) {
-            more.add(file.get());
-        }
-        return more;
-    }
-
-    private static Optional<SettingsSource> envFile(
-            String name, Path folder, List<String> unreadable) {
-        var here = folder.toAbsolutePath().normalize().resolve(name);
-        var above = folder.toAbsolutePath().normalize().resolveSibling(name);
-        try {
-            if (Files.exists(here)) {
-                return Optional.of(SettingsSource.of(name, EnvFile.read(here)));
+    private static List<SettingsSource> envFiles(String name, SettingsFiles found, List<String> unreadable) {
+        var sources = new ArrayList<SettingsSource>();
+        for (var file : found.named(name)) {
+            try {
+                sources.add(SettingsSource.of(found.label(file), EnvFile.read(file)));
+            } catch (IllegalArgumentException wrong) {
+                unreadable.add(String.valueOf(wrong.getMessage()));
             }
-            return Files.exists(above)
-                    ? Optional.of(SettingsSource.of("../" + name, EnvFile.read(above)))
-                    : Optional.empty();
-        } catch (IllegalArgumentException wrong) {
-            unreadable.add(String.valueOf(wrong.getMessage()));
-            return Optional.empty();
         }
+        return sources;
     }
 
-    /** The files that were found in the parent folder, such as {@code ../.env}. */
+    /** The files that were found above the folder, such as {@code ../.env}. */
     public List<String> filesAbove() {
         var above = new ArrayList<String>();
         for (var source : sources) {
@@ -181,13 +169,13 @@ public final class Settings {
         option.check(value, "the program");
         var more = new TreeMap<>(program);
         more.put(option.key(), value);
-        return new Settings(sources, more, unreadable, files);
+        return new Settings(sources, more, unreadable, fileWarnings, files);
     }
 
     /** Returns a copy that reads the files of secrets again, to follow one that is rotated. */
     @Experimental
     public Settings withCurrentSecrets() {
-        return new Settings(sources, program, unreadable, files.unread());
+        return new Settings(sources, program, unreadable, fileWarnings, files.unread());
     }
 
     /**
@@ -320,7 +308,7 @@ public final class Settings {
 
     /**
      * Warnings for the operator: one sentence for each set {@code GDD_} name that is not a known
-     * option, with the nearest known name, and for each secret that is set beside its file.
+     * option, with the nearest known name, for each file above the folder whose values are lost, and for each secret that is set beside its file.
      */
     public List<String> warnings(List<Option<?>> known) {
         var keys = new ArrayList<String>();
@@ -329,7 +317,7 @@ public final class Settings {
             keys.add(option.key());
             aliases.addAll(acceptedNames(option));
         }
-        var warnings = new ArrayList<String>();
+        var warnings = new ArrayList<>(fileWarnings);
         for (var name : names(false)) {
             if (name.startsWith("GDD_")
                     && !keys.contains(name)

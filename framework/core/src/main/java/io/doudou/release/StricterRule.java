@@ -21,7 +21,10 @@ public enum StricterRule {
             "0.3.0",
             "at run time: an upsert of version 0 over a later one, an updatePresent that skips 0,"
                     + " false or an empty value, and a DAO's stream inside a transaction"),
-    WRITE_ONLY_IN_EVENTS("0.3.0", "a component with @WriteOnly in an event");
+    WRITE_ONLY_IN_EVENTS("0.3.0", "a component with @WriteOnly in an event"),
+    SHARED_SETTINGS(
+            "0.3.0",
+            "no error, but other settings: a service also reads and deploys the .env files above it in its repository");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

@@ -1,5 +1,9 @@
 package io.doudou.cli;
 
+import io.doudou.option.SettingsFiles;
+import java.util.Map;
+import java.util.HashMap;
+import java.util.HashSet;
 import io.doudou.cli.feature.EnvText;
 import io.doudou.cli.feature.Feature;
 import io.doudou.cli.feature.Features;
@@ -108,7 +112,8 @@ final class Addition {
         }
         var own = project.home().resolve(".env");
         var example = project.home().resolve(".env.example");
-        if (!Files.exists(own) && Files.exists(project.home().resolveSibling(".env"))) {
+        var found = new SettingsFiles(project.home());
+        if (!Files.exists(own) && !found.named(".env").isEmpty() && !found.isShared()) {
             terminal.warning(
                     "the service reads ../.env, which others may share; add these to it yourself:");
             variables.forEach(variable -> terminal.detail("  " + variable));
@@ -116,11 +121,36 @@ final class Addition {
         }
         var before =
                 Files.exists(own) ? read(own) : Files.exists(example) ? read(example) : new byte[0];
-        var agreeing = agreeing(variables, new EnvText(before));
+        var agreeing = agreeing(withoutShared(variables, found), new EnvText(before));
         edit(own, before, agreeing);
         if (Files.exists(example)) {
             edit(example, read(example), agreeing);
         }
+    }
+
+    /** Leaves out the variables that would override what the service gets from its repository. */
+    private List<Variable> withoutShared(List<Variable> variables, SettingsFiles found) {
+        var left = new ArrayList<>(variables);
+        var nearer = new HashSet<String>();
+        for (var file : found.named(".env")) {
+            var values = new HashMap<>(SettingsFiles.variables(file));
+            values.keySet().removeIf(name -> !nearer.add(name));
+            if (!found.label(file).equals(".env")) {
+                left.removeIf(variable -> keeps(found.label(file), values, variable));
+            }
+        }
+        return left;
+    }
+
+    /** Whether a shared file decides a variable; warns if it may do so in another way. */
+    private boolean keeps(String file, Map<String, String> values, Variable variable) {
+        var isByHost = variable.name().equals(DATABASE_URL) && values.getOrDefault(DATABASE_URL, "").isEmpty();
+        var name = isByHost ? "DB_HOST" : variable.name();
+        var value = values.getOrDefault(name, "");
+        if (!value.isEmpty() && !variable.isExample() && !variable.agreesWith(value)) {
+            terminal.warning("kept the value of %s in %s; to switch, set %s".formatted(name, file, variable));
+        }
+        return !value.isEmpty();
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.doudou.cli;
 
+import io.doudou.option.SettingsFiles;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Javac.Analysis;
@@ -94,7 +95,9 @@ final class DdlOptions {
             if (!env.equals(".env")) {
                 environment.put(Settings.ENVIRONMENT.key(), environmentName(context));
             }
-            return Settings.load(new String[0], environment, context.folder());
+            var settings = Settings.load(new String[0], environment, context.folder());
+            new SettingsFiles(context.folder()).warnings(settings.get(Settings.ENVIRONMENT)).forEach(context.terminal()::warning);
+            return settings;
         } catch (IllegalArgumentException wrong) {
             throw new Failure(String.valueOf(wrong.getMessage()), wrong);
         }
@@ -105,7 +108,7 @@ final class DdlOptions {
             throw Failure.usageError(
                     "--env is '" + env + "', but must be .env or .env.NAME, as in .env.test");
         }
-        if (!Files.exists(context.folder().resolve(env))) {
+        if (new SettingsFiles(context.folder()).named(env).isEmpty()) {
             throw Failure.usageError("--env is '" + env + "', but there is no such file");
         }
         return env.substring(".env.".length());

@@ -68,6 +68,16 @@ class AddTest {
     }
 
     @Test
+    void aNewProjectAddsToTheSettingsOfItsRepositoryAndOverridesNone() throws IOException {
+        var shop = pom("shop", "<properties><doudou.defaults>0.3.0</doudou.defaults></properties>");
+        Files.createDirectory(root.resolve(".git"));
+        Files.writeString(root.resolve(".env"), "GDD_BROKER=nats\n");
+
+        assertThat(succeeding(shop, "add", "redis", "mcp")).contains("kept the value of GDD_BROKER in ../.env");
+        assertThat(shop.resolve(".env")).content().contains("GDD_MCP_PATH").doesNotContain("GDD_BROKER");
+    }
+
+    @Test
     void aMissingFileOfSettingsBeginsAsTheExample() throws IOException {
         var shop = pom("shop", "");
         Files.writeString(shop.resolve(".env.example"), "GDD_HOST=127.0.0.1\n");

@@ -53,7 +53,8 @@ class RunFolderTest {
                         if (crash) {
                             Runtime.getRuntime().halt(7);
                         }
-                        return "buyer " + users.getUser(1).name();
+                        var title = app.settings().text("TITLE").orElse("buyer");
+                        return title + " " + users.getUser(1).name();
                     };
                     app.serve(BuyersRoutes.of(buyers)).run();
                 }
@@ -145,6 +146,7 @@ class RunFolderTest {
 
     @Test
     void oneProcessRunsAllNodesAndEndsWhenTheCommandIsKilled() throws Exception {
+        Files.createDirectory(folder.resolve(".git"));
         var stopped = folder.resolve("stopped");
         var onStop = "app.beforeStop(new java.io.File(\"stopped\")::mkdir).serve(";
         save(orders, "app.serve(", onStop);
@@ -158,6 +160,9 @@ class RunFolderTest {
             run.awaitResponse(USERS + "#2", "/user?id=1", "Ada King");
             run.awaitResponse(ORDERS, BUYER, "buyer Ada King");
             assertThat(run.children()).hasSize(1);
+
+            FileTree.write(folder.resolve(".env"), "TITLE=patron");
+            run.awaitResponse(ORDERS, BUYER, "patron Ada King");
 
             FileTree.delete(stopped);
             run.kill();

@@ -93,8 +93,9 @@ public final class Manifests {
     public List<String> check() {
         settings.requireProfile();
         var warnings = new ArrayList<>(compare());
+        warnings.addAll(settings.fileWarnings());
         var profile = settings.profile();
-        if (!profile.isEmpty() && !Files.exists(project.resolve(".env." + profile))) {
+        if (!profile.isEmpty() && settings.filesOfProfile().isEmpty()) {
             warnings.add("there is no .env." + profile + ", so the settings of .env are shipped");
         }
         if (isGateway

@@ -1,5 +1,6 @@
 package io.doudou.cli.kube;
 
+import io.doudou.option.SettingsFiles;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.scaffold.ExampleLogins;
 import io.doudou.option.Option;
@@ -44,9 +45,6 @@ final class PodSettings {
     private static final Option<Duration> GRACE =
             Option.duration("GDD_GRACE_TIMEOUT", Duration.ofSeconds(15));
 
-    private static final Pattern VARIABLE =
-            Pattern.compile("(?m)^\\s*(?:export\\s+)?([A-Za-z_][A-Za-z0-9_.-]*)\\s*=");
-
     /** A loopback address, or a database in a file or in memory. */
     private static final Pattern LOCAL =
             Pattern.compile(
@@ -78,6 +76,7 @@ final class PodSettings {
                     "GDD_MEM_SEED");
 
     private final Path project;
+    private final SettingsFiles files;
     private final Settings settings;
     private final Map<String, String> shipped = new TreeMap<>();
     private final List<String> examples = new ArrayList<>();
@@ -91,8 +90,9 @@ final class PodSettings {
      */
     PodSettings(Path project, Map<String, String> environment) {
         this.project = project;
+        this.files = new SettingsFiles(project);
         this.settings = read(project, environment);
-        for (var name : names(project)) {
+        for (var name : names()) {
             var value = value(name);
             if (!value.isEmpty() && !MACHINE_SETTINGS.contains(name)) {
                 classify(name, value);
@@ -115,22 +115,34 @@ final class PodSettings {
         }
     }
 
-    private Set<String> names(Path project) {
+    private Set<String> names() {
         var names = new TreeSet<>(Set.of(DATABASE));
-        var profile = settings.get(Settings.ENVIRONMENT);
-        for (var file : List.of(".env", profile.isEmpty() ? ".env" : ".env." + profile)) {
-            var text = text(project.resolve(file));
-            VARIABLE.matcher(text).results().forEach(found -> names.add(found.group(1)));
-        }
+        readFiles().filter(this::isShipped).forEach(file -> names.addAll(SettingsFiles.variables(file).keySet()));
         return names;
     }
 
-    private static String text(Path file) {
-        try {
-            return Files.isRegularFile(file) ? Files.readString(file) : "";
-        } catch (IOException unreadable) {
-            throw new Failure("cannot read " + file + ": " + unreadable.getMessage(), unreadable);
+    private Stream<Path> readFiles() {
+        return Stream.concat(filesOfProfile().stream(), files.named(".env").stream());
+    }
+
+    private boolean isShipped(Path file) {
+        return files.isShared() || !files.label(file).startsWith("../");
+    }
+
+    /** One sentence for each file above the project with values that the pods will not get. */
+    List<String> fileWarnings() {
+        var warnings = new ArrayList<>(files.warnings(profile()));
+        for (var file : readFiles().toList()) {
+            var lost = new TreeSet<>(SettingsFiles.variables(file).keySet());
+            lost.removeAll(names());
+            lost.removeAll(MACHINE_SETTINGS);
+            if (!lost.isEmpty()) {
+                warnings.add(
+                        "%s sets %s, but is shipped only within a repository that has doudou.defaults 0.3.0; copy the values to the service's folder"
+                                .formatted(files.label(file), String.join(", ", lost)));
+            }
         }
+        return warnings;
     }
 
     private void classify(String name, String value) {
@@ -159,10 +171,11 @@ final class PodSettings {
 
     /** Stops if the profile has no file while others have one, which suggests a misspelling. */
     void requireProfile() {
-        if (profile().isEmpty() || Files.exists(profileFile())) {
+        if (profile().isEmpty() || !filesOfProfile().isEmpty()) {
             return;
         }
-        var others = profileFiles();
+        var folders = files.isShared() ? files.folders() : List.of(project);
+        var others = folders.stream().flatMap(each -> profilesIn(each).stream()).distinct().toList();
         if (!others.isEmpty()) {
             throw new Failure(
                     "there is no .env.%s, only %s; correct GDD_ENV, or create the file"
@@ -170,34 +183,28 @@ final class PodSettings {
         }
     }
 
-    private List<String> profileFiles() {
-        try (var files = Files.list(project)) {
+    private static List<String> profilesIn(Path folder) {
+        try (var files = Files.list(folder)) {
             return files.filter(Files::isRegularFile)
                     .map(file -> String.valueOf(file.getFileName()))
                     .filter(name -> name.matches("\\.env\\.(?!example$)[\\w-]+"))
                     .sorted()
                     .toList();
         } catch (IOException unreadable) {
-            throw new Failure("cannot read " + project + ": " + unreadable, unreadable);
+            throw new Failure("cannot read " + folder + ": " + unreadable, unreadable);
         }
     }
 
-    /** As for a running service, the file may be in the parent folder. */
-    private Path profileFile() {
-        var name = ".env." + profile();
-        var here = project.resolve(name);
-        return Files.exists(here)
-                ? here
-                : project.toAbsolutePath().normalize().resolveSibling(name);
+    /** As for a running service, they may be above the project. */
+    List<Path> filesOfProfile() {
+        return profile().isEmpty() ? List.of() : files.named(".env." + profile());
     }
 
     /** Whether a profile is chosen, and leaves the value of a setting to {@code .env}. */
     boolean isInherited(String name) {
         return !profile().isEmpty()
                 && !value(name).isEmpty()
-                && VARIABLE.matcher(text(profileFile()))
-                        .results()
-                        .noneMatch(found -> found.group(1).equals(name));
+                && filesOfProfile().stream().noneMatch(file -> SettingsFiles.variables(file).containsKey(name));
     }
 
     /** The settings that pods can use, secret or not. */

@@ -162,6 +162,10 @@ final class ClusterSettings {
         if (!service.isGateway() && own.text("GDD_HTTP_TRUSTED_PROXIES").orElse("").isBlank()) {
             variables.put("GDD_HTTP_TRUSTED_PROXIES", Ports.HOST);
         }
+        var files = own.get(GatewayOptions.STATIC);
+        if (options.oneProcess() && !files.isBlank()) {
+            variables.put(GatewayOptions.STATIC.key(), service.home().resolve(files).toString());
+        }
         all.forEach(other -> dropLocalAddress(other, own, variables));
         return variables;
     }

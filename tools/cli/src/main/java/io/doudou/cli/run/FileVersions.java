@@ -1,5 +1,6 @@
 package io.doudou.cli.run;
 
+import io.doudou.option.SettingsFiles;
 import io.doudou.cli.project.Repository;
 
 import java.io.IOException;
@@ -47,7 +48,7 @@ record FileVersions(Map<Path, Version> versions) {
                     .forEach(files::add);
         }
         Stream.concat(Stream.of(folder), plan.services().stream().map(LocalService::home))
-                .flatMap(home -> Stream.of(home, home.resolve("..").normalize()))
+                .flatMap(home -> new SettingsFiles(home).folders().stream())
                 .distinct()
                 .flatMap(home -> settingsFiles(home).stream())
                 .forEach(files::add);

@@ -1,5 +1,6 @@
 package io.doudou.cli.run;
 
+import io.doudou.option.SettingsFiles;
 import io.doudou.cli.project.Module;
 
 import java.nio.file.Path;
@@ -26,6 +27,6 @@ record LocalService(String name, Module module, Path home, int nodes, boolean is
 
     /** Whether a {@code .env} file in this folder may apply to the service. */
     boolean readsSettingsIn(Path folder) {
-        return folder.equals(home) || folder.equals(home.getParent());
+        return new SettingsFiles(home).folders().contains(folder);
     }
 }

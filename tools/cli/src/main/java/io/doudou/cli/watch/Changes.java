@@ -1,5 +1,6 @@
 package io.doudou.cli.watch;
 
+import io.doudou.option.SettingsFiles;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Project;
 import io.methvin.watcher.DirectoryWatcher;
@@ -155,6 +156,7 @@ final class Changes implements AutoCloseable {
         } catch (IOException vanished) {
             return modifiedTimes; // The project's folder is being replaced: try again later.
         }
+        new SettingsFiles(project.home()).named(".env").forEach(file -> putModifiedTime(file, times));
         return times;
     }
 

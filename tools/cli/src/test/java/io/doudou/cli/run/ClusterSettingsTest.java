@@ -60,6 +60,17 @@ class ClusterSettingsTest {
     }
 
     @Test
+    void inOneProcessAServiceKeepsItsStaticFolder(@TempDir Path folder) throws IOException {
+        service(folder, "front", "GDD_GATEWAY_STATIC=public");
+        var all = Plan.of(folder, Map.of()).services();
+        var options = RunOptions.of(true, List.of(), List.of(), Map.of());
+        try (var ports = Ports.claim(OptionalInt.of(0))) {
+            assertThat(new ClusterSettings(folder, options, ports).ofNode("front", all.get(0), all))
+                    .containsEntry("GDD_GATEWAY_STATIC", folder.resolve("front/public").toString());
+        }
+    }
+
+    @Test
     void theCommandLineCannotUndoTheseSettings() {
         var options = options(List.of("orders=3"), "--port=7000", "--log-level", "debug");
         assertThat(options.port()).hasValue(7000);
