@@ -53,5 +53,23 @@ interface Classes {
         @PreAuthorize("denyAll") public void deleteLoan(long book) {}
     }
 
+    interface ForLambdas extends Loans {
+        @RolesAllowed("admin") void deleteLoan(long book); // ? @RolesAllowed here: put it on the service's interface
+    }
+
+    @RolesAllowed("admin") interface GuardedAsAWhole extends Loans {} // ? @RolesAllowed
+
+    interface ForSpring extends Loans {
+        @RolesAllowed("librarian") @DeleteMapping void deleteLoan(@RequestParam long book);
+    }
+
+    interface Implemented extends Loans {
+        @RolesAllowed("admin") void deleteLoan(long book); // ! put @RolesAllowed on the interface Loans
+    }
+
+    class Implementing implements Implemented {
+        public void deleteLoan(long book) {}
+    }
+
     @Secured("admin") class Unrelated {}
 }

@@ -1,5 +1,7 @@
 package io.doudou.generator;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import io.doudou.generator.check.Checks;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Problem;
@@ -127,10 +129,23 @@ public final class DoudouProcessor extends AbstractProcessor {
     }
 
     private void auditImplementations(Collection<? extends Element> candidates, Options options) {
-        for (var type : ElementFilter.typesIn(candidates)) {
-            reportAll(new ImplementationReader(elements(), options, type), List.of(), type);
-            auditImplementations(type.getEnclosedElements(), options);
+        var types = withNested(candidates).toList();
+        // An interface is audited with its subtypes, if it has any.
+        var extended =
+                types.stream()
+                        .flatMap(type -> type.getInterfaces().stream())
+                        .map(processingEnv.getTypeUtils()::asElement)
+                        .collect(Collectors.toSet());
+        for (var type : types) {
+            if (!extended.contains(type)) {
+                reportAll(new ImplementationReader(elements(), options, type), List.of(), type);
+            }
         }
+    }
+
+    private static Stream<TypeElement> withNested(Collection<? extends Element> candidates) {
+        return ElementFilter.typesIn(candidates).stream()
+                .flatMap(type -> Stream.concat(Stream.of(type), withNested(type.getEnclosedElements())));
     }
 
     private void auditLocalImplementations(Options options) {

@@ -66,6 +66,8 @@ enum AnnotationFamily {
             "jakarta.json.bind.",
             "javax.json.bind.",
             "io.micronaut.serde.",
+            "jakarta.xml.bind.annotation.XmlTransient",
+            "javax.xml.bind.annotation.XmlTransient",
             "java.beans.Transient"),
     DOCUMENT(
             "write a doc comment; the rest of the document follows from types and constraints",

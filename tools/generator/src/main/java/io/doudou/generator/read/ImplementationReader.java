@@ -17,7 +17,7 @@ import javax.lang.model.util.Elements;
 /**
  * Accounts for the annotations of a class that implements a service or an interface of topics.
  * Doudou applies none of them, but they may repeat those of the interface, and a container applies
- * its own to its beans. An instance is single-use.
+ * its own to its beans. A subinterface stands for its lambdas and proxies; only its guards count. An instance is single-use.
  */
 public final class ImplementationReader extends ModelReader {
 
@@ -49,7 +49,7 @@ public final class ImplementationReader extends ModelReader {
         this.implementation = type;
         // An abstract class is audited with its subclasses, which decide whether it is a bean.
         this.contracts =
-                type.getKind().isClass() && !type.getModifiers().contains(Modifier.ABSTRACT)
+                type.getKind().isInterface() || !type.getModifiers().contains(Modifier.ABSTRACT)
                         ? Supertypes.outsideJdk(type).stream().filter(this::isContract).toList()
                         : List.of();
     }
@@ -98,6 +98,13 @@ public final class ImplementationReader extends ModelReader {
         if ((isServed && declared.stream().allMatch(each -> repeats(found, each)))
                 || (!isServed && !owner.equals(implementation))
                 || (isBean && (!isServed || isForContainer(found.family())))) {
+            return;
+        }
+        if (implementation.getKind().isInterface()) {
+            if (isServed && found.family().guards()) {
+                // Not always an error: a service of another module may extend it.
+                audit.report(false, audit.site(part, Site.of(implementation)), found.message());
+            }
             return;
         }
         audit.report(
