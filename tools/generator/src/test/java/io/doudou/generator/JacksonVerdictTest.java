@@ -94,10 +94,27 @@ class JacksonVerdictTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"list|[null]", "map|{\"1\":null}", "ratio|\"NaN\"", "size|\"1\""})
+            value = {"list|[null]", "map|{\"1\":null}", "ratio|\"NaN\"", "size|\"1\"", "count|\"null\"", "on|\"null\"", "date|[]"})
     void theListedExceptionsAreRefused(String name, String value) throws Exception {
         assertThat(jacksons(name, value)).isPresent();
         assertThat(ours(name, value)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    offset | "2018-12-31T23:00:00+01:00" | 2018-12-31T23:00+01:00 | 2018-12-31T22:00Z
+                    zoned  | "2018-12-31T23:00:00+01:00" | 2018-12-31T23:00+01:00 | 2018-12-31T22:00Z
+                    list   | null                        | []                     | null
+                    map    | null                        | {}                     | null
+                    count  | "7.9"                       | 7                      | refused
+                    size   | ""                          | null                   | refused
+                    """)
+    void theListedDifferencesAreReadAsTheManualSays(String name, String value, String here, String there) throws Exception {
+        assertThat(ours(name, value)).contains(here);
+        assertThat(jacksons(name, value).orElse("refused")).isEqualTo(there);
     }
 
     @Test
