@@ -1,15 +1,16 @@
 package quotes;
 
-import io.doudou.http.ServiceClient;
-import io.doudou.fault.Cancelled;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.doudou.app.Application;
+import io.doudou.fault.Cancelled;
 import io.doudou.fault.Fault;
 import io.doudou.http.ClientOptions;
+import io.doudou.http.ServiceClient;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 
@@ -22,7 +23,10 @@ class FallbackTest {
 
     @Test
     void theCallerGetsTheFallbackOfAHangingService() {
-        try (var hanging = Application.onFreePort(Settings.none()).serve(PriceServiceRoutes.of(FallbackTest::hang)).start();
+        try (var hanging =
+                        Application.onFreePort(Settings.none())
+                                .serve(PriceServiceRoutes.of(FallbackTest::hang))
+                                .start();
                 var app = callerOf(hanging)) {
             // region: client
             var client = app.client("pricesvc").withTimeout(Duration.ofMillis(500)).failFast();
@@ -33,15 +37,23 @@ class FallbackTest {
 
             assertThat(QuoteServiceClient.of(app).getQuote("tea")).isEqualTo(99);
 
-            eventually(() -> catchThrowable(() -> remote.getCents("tea")).toString().contains("fails fast"));
+            eventually(
+                    () ->
+                            catchThrowable(() -> remote.getCents("tea"))
+                                    .toString()
+                                    .contains("fails fast"));
             assertThat(QuoteServiceClient.of(app).getQuote("tea")).isEqualTo(99);
         }
     }
 
     @Test
     void oneCallHasItsOwnTimeoutAlsoWithinTheProcess() {
-        try (var app = Application.onFreePort(Settings.none()).serve(PriceServiceRoutes.of(FallbackTest::hang)).start()) {
-            assertThatThrownBy(() -> hurriedPrice(app.client("pricesvc"))).hasMessageContaining("no response within 100ms");
+        try (var app =
+                Application.onFreePort(Settings.none())
+                        .serve(PriceServiceRoutes.of(FallbackTest::hang))
+                        .start()) {
+            assertThatThrownBy(() -> hurriedPrice(app.client("pricesvc")))
+                    .hasMessageContaining("no response within 100ms");
         }
     }
 
@@ -54,9 +66,13 @@ class FallbackTest {
     @Test
     void aRefusalIsNotHidden() {
         var unknown = new Fault(404, "product.unknown", "There is no such product.");
-        PriceService refusing = _ -> { throw unknown; };
+        PriceService refusing =
+                _ -> {
+                    throw unknown;
+                };
 
-        assertThatThrownBy(() -> new PricesWithFallback(refusing, _ -> 99).getCents("tea")).isEqualTo(unknown);
+        assertThatThrownBy(() -> new PricesWithFallback(refusing, _ -> 99).getCents("tea"))
+                .isEqualTo(unknown);
     }
 
     private static Application callerOf(Application prices) {

@@ -64,7 +64,11 @@ record Launch(Settings settings, @Nullable Logging logging) {
         warnings.forEach(warning -> LOG.log(Level.WARNING, warning));
         for (var file : settings.filesAbove()) {
             // Tests run in their module's directory, where a parent's settings are a surprise.
-            LOG.log(Level.INFO, "settings come from {0}, in {1} parent directory", file, file.startsWith("../../") ? "a" : "the");
+            LOG.log(
+                    Level.INFO,
+                    "settings come from {0}, in {1} parent directory",
+                    file,
+                    file.startsWith("../../") ? "a" : "the");
         }
         return launch;
     }

@@ -72,7 +72,9 @@ public final class Settings {
     /**
      * Loads the settings from, in order of precedence, the command line, {@code environment},
      * {@code .env.<GDD_ENV>} and {@code .env}. A file that is not in {@code folder} is looked for
-     * in the parent folder; a missing file is not an error. In a repository with {@code doudou.defaults} 0.3.0, the files of all folders up to its root are read, and the nearest value wins.
+     * in the parent folder; a missing file is not an error. In a repository with {@code
+     * doudou.defaults} 0.3.0, the files of all folders up to its root are read, and the nearest
+     * value wins.
      *
      * @param arguments {@code --name value}, {@code --name=value}, or {@code --name} for true
      * @throws IllegalArgumentException when an argument or a file cannot be read, saying which
@@ -100,7 +102,7 @@ public final class Settings {
         var sources = new ArrayList<>(loaded.sources);
         // In the place of the environment, which follows the command line.
         sources.set(1, SettingsSource.of(PropertyNames.ORIGIN, variables));
-        return new Settings(sources, Map.of(), List.of(), loaded.files);
+        return new Settings(sources, Map.of(), List.of(), loaded.fileWarnings, loaded.files);
     }
 
     /** Whether these settings come from {@link #ofProperties}. */
@@ -125,19 +127,22 @@ public final class Settings {
         if (!name.isEmpty()) {
             sources.addAll(profileIndex, envFiles(".env." + name, found, unreadable));
         }
-        return new Settings(sources, Map.of(), unreadable, found.warnings(name), new SecretFiles(folder));
+        return new Settings(
+                sources, Map.of(), unreadable, found.warnings(name), new SecretFiles(folder));
     }
 
     private static String environment(List<SettingsSource> sources, List<String> unreadable) {
         try {
-            return new Settings(sources, Map.of(), List.of(), List.of(), NONE.files).get(ENVIRONMENT);
+            return new Settings(sources, Map.of(), List.of(), List.of(), NONE.files)
+                    .get(ENVIRONMENT);
         } catch (IllegalArgumentException wrong) {
             unreadable.add(String.valueOf(wrong.getMessage()));
             return "";
         }
     }
 
-    private static List<SettingsSource> envFiles(String name, SettingsFiles found, List<String> unreadable) {
+    private static List<SettingsSource> envFiles(
+            String name, SettingsFiles found, List<String> unreadable) {
         var sources = new ArrayList<SettingsSource>();
         for (var file : found.named(name)) {
             try {
@@ -308,7 +313,8 @@ public final class Settings {
 
     /**
      * Warnings for the operator: one sentence for each set {@code GDD_} name that is not a known
-     * option, with the nearest known name, for each file above the folder whose values are lost, and for each secret that is set beside its file.
+     * option, with the nearest known name, for each file above the folder whose values are lost,
+     * and for each secret that is set beside its file.
      */
     public List<String> warnings(List<Option<?>> known) {
         var keys = new ArrayList<String>();

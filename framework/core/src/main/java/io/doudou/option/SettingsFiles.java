@@ -48,7 +48,9 @@ public final class SettingsFiles {
             return found;
         }
         var nearest = found.getFirst();
-        return nearest.equals(own) || nearest.equals(folder.resolveSibling(name)) ? List.of(nearest) : List.of();
+        return nearest.equals(own) || nearest.equals(folder.resolveSibling(name))
+                ? List.of(nearest)
+                : List.of();
     }
 
     /** Further up, a folder of this name is usually a virtual environment of Python. */
@@ -100,12 +102,19 @@ public final class SettingsFiles {
             for (var variable : variables(file).entrySet()) {
                 var winner = nearer.putIfAbsent(variable.getKey(), variable.getValue());
                 var isLost = winner == null ? !read.contains(file) : winner.isBlank();
-                if (isLost && !variable.getValue().isBlank() && mayBeOurs(file, variable.getKey())) {
+                if (isLost
+                        && !variable.getValue().isBlank()
+                        && mayBeOurs(file, variable.getKey())) {
                     lost.add(variable.getKey());
                 }
             }
             if (!lost.isEmpty()) {
-                warnings.add("%s sets %s, but %s".formatted(label(file), String.join(", ", lost), reason(read.contains(file))));
+                warnings.add(
+                        "%s sets %s, but %s"
+                                .formatted(
+                                        label(file),
+                                        String.join(", ", lost),
+                                        reason(read.contains(file))));
             }
         }
     }
@@ -117,10 +126,13 @@ public final class SettingsFiles {
 
     private String reason(boolean isRead) {
         if (isRead) {
-            return "an empty value in a nearer file turns that off; to share a value, remove the empty one";
+            return "an empty value in a nearer file turns that off; to share a value, remove the"
+                    + " empty one";
         }
         return repository.folders().size() > 1
-                ? "is not read; copy the values, or set doudou.defaults to 0.3.0, from which on a service's files add to the repository's"
-                : "is not read, because it is outside of this repository; if the values are meant for this program, copy them, or run git init beside that file";
+                ? "is not read; copy the values, or set doudou.defaults to 0.3.0, from which on a"
+                        + " service's files add to the repository's"
+                : "is not read, because it is outside of this repository; if the values are meant"
+                        + " for this program, copy them, or run git init beside that file";
     }
 }

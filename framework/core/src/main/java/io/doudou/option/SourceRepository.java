@@ -18,12 +18,19 @@ import java.util.regex.Pattern;
 record SourceRepository(List<Path> folders) {
 
     private static final List<String> BUILD_FILES =
-            List.of("pom.xml", "build.gradle", "build.gradle.kts", "settings.gradle", "settings.gradle.kts");
+            List.of(
+                    "pom.xml",
+                    "build.gradle",
+                    "build.gradle.kts",
+                    "settings.gradle",
+                    "settings.gradle.kts");
 
     /** A packed program in one of these must run as it would anywhere else. */
     private static final Set<String> OUTPUT_FOLDERS = Set.of("target", "build");
 
-    /** The root is the nearest folder with {@code .git}, or else the outermost with a build file. */
+    /**
+     * The root is the nearest folder with {@code .git}, or else the outermost with a build file.
+     */
     static SourceRepository around(Path folder) {
         var folders = new ArrayList<>(List.of(folder));
         int built = 1;
@@ -85,7 +92,11 @@ record SourceRepository(List<Path> folders) {
         try (var in = Files.newInputStream(file)) {
             return new String(in.readNBytes(EnvFile.FILE_BYTES_MAX), StandardCharsets.ISO_8859_1)
                     .replace("\0", "")
-                    .replaceAll(file.endsWith("pom.xml") ? "(?s)<!--.*?(?:-->|$)" : "(?s)(?<!\\S)/(?:/[^\\n]*|\\*.*?(?:\\*/|$))", "");
+                    .replaceAll(
+                            file.endsWith("pom.xml")
+                                    ? "(?s)<!--.*?(?:-->|$)"
+                                    : "(?s)(?<!\\S)/(?:/[^\\n]*|\\*.*?(?:\\*/|$))",
+                            "");
         } catch (IOException unreadable) {
             return ""; // The settings that are then left out get a warning.
         }

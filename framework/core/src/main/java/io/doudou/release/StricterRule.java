@@ -24,7 +24,8 @@ public enum StricterRule {
     WRITE_ONLY_IN_EVENTS("0.3.0", "a component with @WriteOnly in an event"),
     SHARED_SETTINGS(
             "0.3.0",
-            "no error, but other settings: a service also reads and deploys the .env files above it in its repository");
+            "no error, but other settings: a service also reads and deploys the .env files above it"
+                    + " in its repository");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

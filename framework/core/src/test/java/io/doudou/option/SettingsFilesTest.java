@@ -51,10 +51,14 @@ class SettingsFilesTest {
     @ParameterizedTest
     @ValueSource(strings = {"0.1.0", "0.2.9", "0.3", "0.3.0", "0.10.0", "1.0.0"})
     void theNearestDefaultsDecideAsTheRuleSays(String defaults) throws IOException {
-        write(ORDERS + "/build.gradle", "// -Adoudou.defaults=0.3.0\nargs << '-Adoudou.defaults=" + defaults + "'");
+        write(
+                ORDERS + "/build.gradle",
+                "// -Adoudou.defaults=0.3.0\nargs << '-Adoudou.defaults=" + defaults + "'");
 
         assertThat(in(ORDERS).has(KEYS))
-                .isEqualTo(StricterRule.SHARED_SETTINGS.binds(ReleaseNumber.of(defaults).orElseThrow()));
+                .isEqualTo(
+                        StricterRule.SHARED_SETTINGS.binds(
+                                ReleaseNumber.of(defaults).orElseThrow()));
     }
 
     @Test
@@ -83,7 +87,9 @@ class SettingsFilesTest {
     void aGitFolderIsTheRootUnlessItsParentHasOneToo() throws IOException {
         write("shop/.git", "");
         assertThat(in("shop").text("OTHER")).isEmpty();
-        assertThat(warnings(in("shop"))).startsWith("../.env sets GDD_OUTSIDE, OTHER, but is not read").contains("git init");
+        assertThat(warnings(in("shop")))
+                .startsWith("../.env sets GDD_OUTSIDE, OTHER, but is not read")
+                .contains("git init");
 
         write(".git", "");
         assertThat(in("shop").text("OTHER")).isPresent();

@@ -1,8 +1,7 @@
 package io.doudou.http;
 
-import java.time.Duration;
-import io.doudou.api.Experimental;
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.codec.JsonCodec;
 import io.doudou.fault.Unknown;
 import io.doudou.http.text.ContentCharset;
@@ -15,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -77,8 +77,8 @@ public interface ServiceClient {
     }
 
     /**
-     * Returns a copy whose calls throw {@link io.doudou.fault.Unreachable} at once while the circuit
-     * breakers of all nodes are open. Other clients send such calls anyway.
+     * Returns a copy whose calls throw {@link io.doudou.fault.Unreachable} at once while the
+     * circuit breakers of all nodes are open. Other clients send such calls anyway.
      */
     @Experimental
     default ServiceClient failFast() {

@@ -1,9 +1,5 @@
 package io.doudou.cli;
 
-import io.doudou.option.SettingsFiles;
-import java.util.Map;
-import java.util.HashMap;
-import java.util.HashSet;
 import io.doudou.cli.feature.EnvText;
 import io.doudou.cli.feature.Feature;
 import io.doudou.cli.feature.Features;
@@ -14,13 +10,17 @@ import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.option.SettingsFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -144,11 +144,15 @@ final class Addition {
 
     /** Whether a shared file decides a variable; warns if it may do so in another way. */
     private boolean keeps(String file, Map<String, String> values, Variable variable) {
-        var isByHost = variable.name().equals(DATABASE_URL) && values.getOrDefault(DATABASE_URL, "").isEmpty();
+        var isByHost =
+                variable.name().equals(DATABASE_URL)
+                        && values.getOrDefault(DATABASE_URL, "").isEmpty();
         var name = isByHost ? "DB_HOST" : variable.name();
         var value = values.getOrDefault(name, "");
         if (!value.isEmpty() && !variable.isExample() && !variable.agreesWith(value)) {
-            terminal.warning("kept the value of %s in %s; to switch, set %s".formatted(name, file, variable));
+            terminal.warning(
+                    "kept the value of %s in %s; to switch, set %s"
+                            .formatted(name, file, variable));
         }
         return !value.isEmpty();
     }

@@ -1,6 +1,5 @@
 package io.doudou.cli;
 
-import io.doudou.option.SettingsFiles;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Javac.Analysis;
@@ -9,10 +8,10 @@ import io.doudou.cli.project.Project;
 import io.doudou.cli.table.ProjectTables;
 import io.doudou.data.schema.Planner;
 import io.doudou.option.Settings;
+import io.doudou.option.SettingsFiles;
 
 import picocli.CommandLine.Option;
 
-import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,7 +95,9 @@ final class DdlOptions {
                 environment.put(Settings.ENVIRONMENT.key(), environmentName(context));
             }
             var settings = Settings.load(new String[0], environment, context.folder());
-            new SettingsFiles(context.folder()).warnings(settings.get(Settings.ENVIRONMENT)).forEach(context.terminal()::warning);
+            new SettingsFiles(context.folder())
+                    .warnings(settings.get(Settings.ENVIRONMENT))
+                    .forEach(context.terminal()::warning);
             return settings;
         } catch (IllegalArgumentException wrong) {
             throw new Failure(String.valueOf(wrong.getMessage()), wrong);

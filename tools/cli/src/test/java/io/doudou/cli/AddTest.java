@@ -73,8 +73,12 @@ class AddTest {
         Files.createDirectory(root.resolve(".git"));
         Files.writeString(root.resolve(".env"), "GDD_BROKER=nats\n");
 
-        assertThat(succeeding(shop, "add", "redis", "mcp")).contains("kept the value of GDD_BROKER in ../.env");
-        assertThat(shop.resolve(".env")).content().contains("GDD_MCP_PATH").doesNotContain("GDD_BROKER");
+        assertThat(succeeding(shop, "add", "redis", "mcp"))
+                .contains("kept the value of GDD_BROKER in ../.env");
+        assertThat(shop.resolve(".env"))
+                .content()
+                .contains("GDD_MCP_PATH")
+                .doesNotContain("GDD_BROKER");
     }
 
     @Test

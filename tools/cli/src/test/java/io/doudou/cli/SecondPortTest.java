@@ -55,7 +55,9 @@ class SecondPortTest {
 
             save("three", "start()");
             run.awaitResponse("words", "/word", "three");
-            assertThat(run.output()).containsOnlyOnce("restarting the process").doesNotContain("the next save");
+            assertThat(run.output())
+                    .containsOnlyOnce("restarting the process")
+                    .doesNotContain("the next save");
             assertThat(run.children()).hasSize(1);
         }
     }
@@ -66,7 +68,8 @@ class SecondPortTest {
         try (var service = WatchedProject.start(file, PROGRAM.formatted("one", "run()"))) {
             service.edit("serving one", "serving two");
 
-            service.awaitLine("restarting the process, because the previous code may still hold a port");
+            service.awaitLine(
+                    "restarting the process, because the previous code may still hold a port");
             service.awaitLine("serving two");
             service.awaitLine("listening on");
             assertThat(service.stop()).isZero();

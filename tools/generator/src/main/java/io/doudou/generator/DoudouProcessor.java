@@ -1,7 +1,5 @@
 package io.doudou.generator;
 
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import io.doudou.generator.check.Checks;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Problem;
@@ -36,6 +34,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import javax.annotation.processing.AbstractProcessor;
 import javax.annotation.processing.FilerException;
@@ -145,7 +145,10 @@ public final class DoudouProcessor extends AbstractProcessor {
 
     private static Stream<TypeElement> withNested(Collection<? extends Element> candidates) {
         return ElementFilter.typesIn(candidates).stream()
-                .flatMap(type -> Stream.concat(Stream.of(type), withNested(type.getEnclosedElements())));
+                .flatMap(
+                        type ->
+                                Stream.concat(
+                                        Stream.of(type), withNested(type.getEnclosedElements())));
     }
 
     private void auditLocalImplementations(Options options) {

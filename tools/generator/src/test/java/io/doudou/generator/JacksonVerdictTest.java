@@ -94,7 +94,15 @@ class JacksonVerdictTest {
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
-            value = {"list|[null]", "map|{\"1\":null}", "ratio|\"NaN\"", "size|\"1\"", "count|\"null\"", "on|\"null\"", "date|[]"})
+            value = {
+                "list|[null]",
+                "map|{\"1\":null}",
+                "ratio|\"NaN\"",
+                "size|\"1\"",
+                "count|\"null\"",
+                "on|\"null\"",
+                "date|[]"
+            })
     void theListedExceptionsAreRefused(String name, String value) throws Exception {
         assertThat(jacksons(name, value)).isPresent();
         assertThat(ours(name, value)).isEmpty();
@@ -112,7 +120,8 @@ class JacksonVerdictTest {
                     count  | "7.9"                       | 7                      | refused
                     size   | ""                          | null                   | refused
                     """)
-    void theListedDifferencesAreReadAsTheManualSays(String name, String value, String here, String there) throws Exception {
+    void theListedDifferencesAreReadAsTheManualSays(
+            String name, String value, String here, String there) throws Exception {
         assertThat(ours(name, value)).contains(here);
         assertThat(jacksons(name, value).orElse("refused")).isEqualTo(there);
     }

@@ -306,7 +306,8 @@ final class Forwarding implements Handler {
                         ? "no response within GDD_GATEWAY_TIMEOUTS"
                         : "no response within GDD_HTTP_REQUEST_TIMEOUT",
                 Failover.NONE,
-                kind != Kind.HTTP, false);
+                kind != Kind.HTTP,
+                false);
     }
 
     /** The server logs the failure with its node, and shows the client only what kind it is. */

@@ -114,14 +114,17 @@ public final class TypedClient implements ServiceClient {
     public ServiceClient withTimeout(Duration other) {
         if (!other.isPositive() || other.compareTo(TIMEOUT_MAX) > 0) {
             throw new IllegalArgumentException(
-                    "the timeout is %s, but must be longer than 0 and at most %d days".formatted(other, TIMEOUT_MAX.toDays()));
+                    "the timeout is %s, but must be longer than 0 and at most %d days"
+                            .formatted(other, TIMEOUT_MAX.toDays()));
         }
-        return new TypedClient(metadata, servers, server, other, failsFast, gzip, itemBytesMax, ticker, errors);
+        return new TypedClient(
+                metadata, servers, server, other, failsFast, gzip, itemBytesMax, ticker, errors);
     }
 
     @Override
     public ServiceClient failFast() {
-        return new TypedClient(metadata, servers, server, timeout, true, gzip, itemBytesMax, ticker, errors);
+        return new TypedClient(
+                metadata, servers, server, timeout, true, gzip, itemBytesMax, ticker, errors);
     }
 
     @Override

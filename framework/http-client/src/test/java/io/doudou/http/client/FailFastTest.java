@@ -1,9 +1,9 @@
 package io.doudou.http.client;
 
-import io.doudou.call.CallScope;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.call.CallScope;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.Call;
@@ -24,11 +24,13 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Copies of a client that fail fast, or have their own timeout. */
 class FailFastTest extends RegisteredNodesTest {
 
-    private static final Settings SETTINGS = Settings.none().with(ClientOptions.BREAKER_FAILURES, 2);
+    private static final Settings SETTINGS =
+            Settings.none().with(ClientOptions.BREAKER_FAILURES, 2);
 
     private final List<String> timeouts = new CopyOnWriteArrayList<>();
     private final ManualTicker clock = (ManualTicker) ticker;
-    private final ServiceClient usual = TypedClient.of("usersvc", _ -> clients.client("usersvc"), SETTINGS, clock);
+    private final ServiceClient usual =
+            TypedClient.of("usersvc", _ -> clients.client("usersvc"), SETTINGS, clock);
     private volatile boolean isBroken;
 
     FailFastTest() {
@@ -43,7 +45,10 @@ class FailFastTest extends RegisteredNodesTest {
     private void serve(RawNode.RawConnection connection) throws Exception {
         for (var request = connection.request(); request != null; request = connection.request()) {
             timeouts.add(request.header("X-Request-Timeout"));
-            connection.send(isBroken ? RawNode.response("500 Broken", "application/json", "{}") : RawNode.ok("a"));
+            connection.send(
+                    isBroken
+                            ? RawNode.response("500 Broken", "application/json", "{}")
+                            : RawNode.ok("a"));
         }
     }
 
@@ -54,7 +59,9 @@ class FailFastTest extends RegisteredNodesTest {
         assertThatThrownBy(() -> call(fast)).isInstanceOf(Fault.class);
         assertThatThrownBy(() -> call(fast)).isInstanceOf(Fault.class);
 
-        assertThatThrownBy(() -> call(fast)).isInstanceOf(Unreachable.class).hasMessageContainingAll("usersvc", "fails fast");
+        assertThatThrownBy(() -> call(fast))
+                .isInstanceOf(Unreachable.class)
+                .hasMessageContainingAll("usersvc", "fails fast");
         assertThat(timeouts).hasSize(2);
         assertThatThrownBy(() -> call(usual)).isInstanceOf(Fault.class);
 
@@ -79,7 +86,8 @@ class FailFastTest extends RegisteredNodesTest {
     @Test
     void anImpossibleTimeoutIsRefused() {
         for (var wrong : List.of(Duration.ZERO, ChronoUnit.FOREVER.getDuration())) {
-            assertThatThrownBy(() -> usual.withTimeout(wrong)).hasMessageEndingWith("must be longer than 0 and at most 365 days");
+            assertThatThrownBy(() -> usual.withTimeout(wrong))
+                    .hasMessageEndingWith("must be longer than 0 and at most 365 days");
         }
     }
 

@@ -1,10 +1,10 @@
 package io.doudou.cli.kube;
 
-import io.doudou.option.SettingsFiles;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.scaffold.ExampleLogins;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
+import io.doudou.option.SettingsFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -117,7 +117,9 @@ final class PodSettings {
 
     private Set<String> names() {
         var names = new TreeSet<>(Set.of(DATABASE));
-        readFiles().filter(this::isShipped).forEach(file -> names.addAll(SettingsFiles.variables(file).keySet()));
+        readFiles()
+                .filter(this::isShipped)
+                .forEach(file -> names.addAll(SettingsFiles.variables(file).keySet()));
         return names;
     }
 
@@ -175,7 +177,8 @@ final class PodSettings {
             return;
         }
         var folders = files.isShared() ? files.folders() : List.of(project);
-        var others = folders.stream().flatMap(each -> profilesIn(each).stream()).distinct().toList();
+        var others =
+                folders.stream().flatMap(each -> profilesIn(each).stream()).distinct().toList();
         if (!others.isEmpty()) {
             throw new Failure(
                     "there is no .env.%s, only %s; correct GDD_ENV, or create the file"
@@ -204,7 +207,8 @@ final class PodSettings {
     boolean isInherited(String name) {
         return !profile().isEmpty()
                 && !value(name).isEmpty()
-                && filesOfProfile().stream().noneMatch(file -> SettingsFiles.variables(file).containsKey(name));
+                && filesOfProfile().stream()
+                        .noneMatch(file -> SettingsFiles.variables(file).containsKey(name));
     }
 
     /** The settings that pods can use, secret or not. */

@@ -1,28 +1,29 @@
 package io.doudou.cli.live;
 
-import java.util.Arrays;
-import java.util.Objects;
-import java.net.BindException;
 import io.doudou.app.LivePort;
 
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.net.BindException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Runs one version of the service's code at a time in this process. The libraries stay loaded; for
  * each version the project's classes are loaded by a new class loader, after the previous version
- * has stopped, or two seconds have passed. If that version has left a server of its own behind, the process is restarted instead. Not thread-safe.
+ * has stopped, or two seconds have passed. If that version has left a server of its own behind, the
+ * process is restarted instead. Not thread-safe.
  */
 final class LiveCode implements AutoCloseable {
 

@@ -122,7 +122,8 @@ public final class NodesMain {
             var pair = LiveCommand.decoded(word).split("=", 2);
             variables.put(pair[0], pair[1]);
         }
-        var code = new LiveCode(arguments, System.out, exit, new Reports(mark + " " + number + " "));
+        var code =
+                new LiveCode(arguments, System.out, exit, new Reports(mark + " " + number + " "));
         code.runAsNode(variables, Path.of(LiveCommand.decoded(words.getFirst())));
         nodes.put(number, new Node(code, Executors.newSingleThreadExecutor()));
     }

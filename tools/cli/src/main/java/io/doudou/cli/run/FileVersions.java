@@ -1,7 +1,7 @@
 package io.doudou.cli.run;
 
-import io.doudou.option.SettingsFiles;
 import io.doudou.cli.project.Repository;
+import io.doudou.option.SettingsFiles;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

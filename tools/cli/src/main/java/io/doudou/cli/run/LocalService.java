@@ -1,7 +1,7 @@
 package io.doudou.cli.run;
 
-import io.doudou.option.SettingsFiles;
 import io.doudou.cli.project.Module;
+import io.doudou.option.SettingsFiles;
 
 import java.nio.file.Path;
 import java.util.List;

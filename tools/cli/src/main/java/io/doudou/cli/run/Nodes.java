@@ -1,8 +1,8 @@
 package io.doudou.cli.run;
 
-import io.doudou.cli.live.ProcessExit;
 import io.doudou.cli.live.LiveCommand;
 import io.doudou.cli.live.NodesMain;
+import io.doudou.cli.live.ProcessExit;
 import io.doudou.cli.run.Node.State;
 
 import java.time.Duration;

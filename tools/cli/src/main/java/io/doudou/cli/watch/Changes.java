@@ -1,8 +1,8 @@
 package io.doudou.cli.watch;
 
-import io.doudou.option.SettingsFiles;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Project;
+import io.doudou.option.SettingsFiles;
 import io.methvin.watcher.DirectoryWatcher;
 
 import java.io.IOException;
@@ -156,7 +156,9 @@ final class Changes implements AutoCloseable {
         } catch (IOException vanished) {
             return modifiedTimes; // The project's folder is being replaced: try again later.
         }
-        new SettingsFiles(project.home()).named(".env").forEach(file -> putModifiedTime(file, times));
+        new SettingsFiles(project.home())
+                .named(".env")
+                .forEach(file -> putModifiedTime(file, times));
         return times;
     }
 

@@ -1,10 +1,8 @@
 package io.doudou.cli.watch;
 
-import java.util.function.Supplier;
-import java.util.Optional;
-import io.doudou.cli.live.ProcessExit;
 import io.doudou.cli.live.LiveCommand;
 import io.doudou.cli.live.LiveMain;
+import io.doudou.cli.live.ProcessExit;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Installation;
@@ -19,7 +17,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The service process under {@code svc run -w}, and the pipe for its commands. Thread-safe. */
 public final class LiveProcess implements AutoCloseable {

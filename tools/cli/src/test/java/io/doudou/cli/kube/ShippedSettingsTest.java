@@ -33,7 +33,8 @@ class ShippedSettingsTest {
     @TempDir private Path folder;
 
     @Test
-    void theSettingsOfTheRepositoryAreShippedForANewProjectAndNamedForAnOldOne() throws IOException {
+    void theSettingsOfTheRepositoryAreShippedForANewProjectAndNamedForAnOldOne()
+            throws IOException {
         var users = Files.createDirectory(folder.resolve("users"));
         Files.writeString(folder.resolve("pom.xml"), "<project/>");
         Files.writeString(folder.resolve(".env"), "SHOP_GREETING=hello");
@@ -42,14 +43,23 @@ class ShippedSettingsTest {
 
         assertThat(new PodSettings(users, PROD).shipped()).containsOnlyKeys("GDD_BANNER");
         assertThat(String.join("\n", ProjectManifests.push(users, PROD)))
-                .contains("../.env sets SHOP_GREETING, but", "../.env.prod sets GDD_LOG_LEVEL, but");
+                .contains(
+                        "../.env sets SHOP_GREETING, but", "../.env.prod sets GDD_LOG_LEVEL, but");
 
         Files.writeString(folder.resolve("pom.xml"), "<doudou.defaults>0.3.0</doudou.defaults>");
 
         assertThat(new PodSettings(users, PROD).shipped())
-                .isEqualTo(Map.of("GDD_BANNER", "on", "SHOP_GREETING", "hello", "GDD_LOG_LEVEL", "warn"));
+                .isEqualTo(
+                        Map.of(
+                                "GDD_BANNER",
+                                "on",
+                                "SHOP_GREETING",
+                                "hello",
+                                "GDD_LOG_LEVEL",
+                                "warn"));
         assertThat(new PodSettings(users, PROD).fileWarnings()).isEmpty();
-        assertThatThrownBy(() -> ProjectManifests.push(users, Map.of("GDD_ENV", "prd"))).hasMessageContaining("only .env.prod");
+        assertThatThrownBy(() -> ProjectManifests.push(users, Map.of("GDD_ENV", "prd")))
+                .hasMessageContaining("only .env.prod");
     }
 
     @ParameterizedTest

@@ -44,7 +44,12 @@ final class Counterparts {
 
     private static String json(String name) {
         return switch (name) {
-            case "JsonIgnore", "JsonbTransient", "JsonBackReference", "Expose", "Transient", "XmlTransient" ->
+            case "JsonIgnore",
+                    "JsonbTransient",
+                    "JsonBackReference",
+                    "Expose",
+                    "Transient",
+                    "XmlTransient" ->
                     "mark the component with @WriteOnly (never sent) and @ReadOnly (never set), or"
                             + " remove it";
             case "JsonIgnoreProperties" ->

@@ -17,7 +17,8 @@ import javax.lang.model.util.Elements;
 /**
  * Accounts for the annotations of a class that implements a service or an interface of topics.
  * Doudou applies none of them, but they may repeat those of the interface, and a container applies
- * its own to its beans. A subinterface stands for its lambdas and proxies; only its guards count. An instance is single-use.
+ * its own to its beans. A subinterface stands for its lambdas and proxies; only its guards count.
+ * An instance is single-use.
  */
 public final class ImplementationReader extends ModelReader {
 

@@ -22,7 +22,8 @@ final class JsonAnnotations {
     private static final String OURS = "io.doudou.service.";
     private static final Set<String> NAMING =
             Set.of("JsonProperty", "SerializedName", "JsonbProperty");
-    private static final Set<String> IGNORING = Set.of("JsonIgnore", "JsonbTransient", "Transient", "XmlTransient");
+    private static final Set<String> IGNORING =
+            Set.of("JsonIgnore", "JsonbTransient", "Transient", "XmlTransient");
 
     private final ReaderContext context;
     private final Annotations annotations;
