@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -88,7 +89,7 @@ final class Crud implements Callable<Integer> {
     private boolean writeOrReverse(Project project, Analysis analysis, ProjectTables tables) {
         var known = record(tables);
         if (known.isEmpty()) {
-            new Reverse(terminal, project, tables, prefix, "").only(table).write(analysis);
+            new Reverse(terminal, project, tables, prefix, "").only(List.of(table)).write(analysis);
         } else {
             write(project, analysis, known.get(), tables);
         }

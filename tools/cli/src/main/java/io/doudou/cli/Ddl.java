@@ -63,6 +63,13 @@ final class Ddl implements Callable<Integer> {
     private String prefix = "";
 
     @Option(
+            names = "--table",
+            paramLabel = "NAME",
+            split = ",",
+            description = "With --reverse: read only these tables, such as owners,pets")
+    private List<String> selected = new ArrayList<>();
+
+    @Option(
             names = "--domain",
             paramLabel = "PACKAGE",
             description =
@@ -98,7 +105,7 @@ final class Ddl implements Callable<Integer> {
             refuse("with --reverse", "--apply", "--allow-drop", "--rename");
             return options.read(context, this::reverse);
         }
-        refuse("without --reverse", "--pre", "--domain");
+        refuse("without --reverse", "--pre", "--table", "--domain");
         var terms = options.plannerTerms();
         var tables = options.tables(context);
         var proposal = tables.propose(terms);
@@ -131,7 +138,7 @@ final class Ddl implements Callable<Integer> {
     }
 
     private int reverse(Project project, Analysis analysis, ProjectTables tables) {
-        new Reverse(terminal, project, tables, prefix, domain).write(analysis);
+        new Reverse(terminal, project, tables, prefix, domain).only(selected).write(analysis);
         return 0;
     }
 

@@ -24,8 +24,8 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 /** Writes Java records from database tables: {@code doudou ddl --reverse}. */
@@ -36,7 +36,7 @@ final class Reverse {
     private final ProjectTables tables;
     private final String prefix;
     private final String folder;
-    private Optional<String> only = Optional.empty();
+    private List<String> only = List.of();
 
     /**
      * @param prefix selects the tables to read, and is omitted from the record names
@@ -56,9 +56,9 @@ final class Reverse {
         this.folder = folder;
     }
 
-    /** Restricts the command to one table. */
-    Reverse only(String table) {
-        only = Optional.of(table);
+    /** Restricts the command to these tables, unless there are none. */
+    Reverse only(List<String> names) {
+        only = names.stream().map(String::strip).toList();
         return this;
     }
 
@@ -98,12 +98,18 @@ final class Reverse {
                         connection,
                         name ->
                                 name.startsWith(prefix)
-                                        && only.map(name::equalsIgnoreCase).orElse(true));
-        if (found.tables().isEmpty() && found.refusals().isEmpty()) {
+                                        && (only.isEmpty()
+                                                || only.stream().anyMatch(name::equalsIgnoreCase)));
+        var names = found.tables().stream().map(table -> table.description().name()).toList();
+        var missing =
+                only.stream()
+                        .filter(name -> names.stream().noneMatch(name::equalsIgnoreCase))
+                        .toList();
+        if ((names.isEmpty() || !missing.isEmpty()) && found.refusals().isEmpty()) {
             throw new Failure(
                     "there is no table%s%s in %s"
                             .formatted(
-                                    only.map(table -> " " + table).orElse(""),
+                                    missing.isEmpty() ? "" : " " + String.join(" or ", missing),
                                     prefix.isEmpty() ? "" : " that begins with " + prefix,
                                     tables.address()));
         }
@@ -111,7 +117,7 @@ final class Reverse {
     }
 
     private void refuse(String reason) {
-        if (only.isPresent()) {
+        if (!only.isEmpty()) {
             throw new Failure(reason);
         }
         terminal.warning(reason);

@@ -21,7 +21,7 @@ final class ColumnSql {
      */
     static String type(Dialect dialect, RecordDescription.Column column) {
         if (!column.type().isEmpty()) {
-            return column.type();
+            return dialect == Dialect.H2 ? forH2(column) : column.type();
         }
         boolean isMySql = isMySql(dialect);
         return switch (column.kind()) {
@@ -54,6 +54,30 @@ final class ColumnSql {
                             "the column %s is of the unknown kind %s: use the command line of the"
                                             .formatted(column.name(), column.kind())
                                     + " project's own version");
+        };
+    }
+
+    /**
+     * Replaces MySQL's integers with a width or without a sign, which H2 lacks, so that a reversed
+     * record works in tests. The replacement holds all their values.
+     */
+    private static String forH2(RecordDescription.Column column) {
+        var type = SqlType.of(column.type());
+        boolean isUnsigned = type.isUnsigned();
+        if (type.sizes().isEmpty() && !isUnsigned) {
+            return column.type();
+        }
+        return switch (type.name()) {
+            case "tinyint" ->
+                    column.kind().equals("BOOLEAN")
+                            ? "boolean"
+                            : isUnsigned ? "smallint" : "tinyint";
+            case "smallint" -> isUnsigned ? "integer" : "smallint";
+            case "mediumint" -> "integer";
+            case "int", "integer" -> isUnsigned ? "bigint" : "integer";
+            case "bigint" ->
+                    isUnsigned && column.kind().equals("BIG_INTEGER") ? "decimal(20, 0)" : "bigint";
+            default -> column.type();
         };
     }
 
