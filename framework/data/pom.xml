@@ -15,6 +15,13 @@
   <name>Doudou data</name>
   <description>Tables as records: a connection pool, transactions, and data access objects that the compiler writes.</description>
 
+  <properties>
+    <data.hibernate.version>7.4.17.Final</data.hibernate.version>
+    <data.mybatis.version>3.5.19</data.mybatis.version>
+    <data.jdbi.version>3.55.0</data.jdbi.version>
+    <data.spring.version>7.0.8</data.spring.version>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.doudou</groupId>
@@ -99,6 +106,44 @@
     <dependency>
       <groupId>org.flywaydb</groupId>
       <artifactId>flyway-mysql</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- The libraries that share the DataSource in tests. -->
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <version>${data.hibernate.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.mybatis</groupId>
+      <artifactId>mybatis</artifactId>
+      <version>${data.mybatis.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.jdbi</groupId>
+      <artifactId>jdbi3-core</artifactId>
+      <version>${data.jdbi.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-orm</artifactId>
+      <version>${data.spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>${data.spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- Jdbi's classes refer to it; the compiler warns if it is missing. -->
+    <dependency>
+      <groupId>com.google.errorprone</groupId>
+      <artifactId>error_prone_annotations</artifactId>
+      <version>${error-prone.version}</version>
       <scope>test</scope>
     </dependency>
     <!-- Writes the DAOs of the records in the tests. -->

@@ -35,7 +35,15 @@ final class CallSiteWarnings {
     }
 
     private static boolean isLibrary(String name) {
-        return Stream.of("io.doudou.data.", "org.jooq.", "java.", "jdk.")
+        return Stream.of(
+                        "io.doudou.data.",
+                        "org.jooq.",
+                        "org.springframework.jdbc.",
+                        "org.hibernate.",
+                        "org.apache.ibatis.",
+                        "org.jdbi.",
+                        "java.",
+                        "jdk.")
                 .anyMatch(name::startsWith);
     }
 }

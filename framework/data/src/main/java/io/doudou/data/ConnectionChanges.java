@@ -66,6 +66,7 @@ final class ConnectionChanges {
         var dialect = database.dialect();
         if (dialect == Dialect.POSTGRES && !POSTGRES_DRIVER_SETTINGS.contains(name)) {
             undoWith("reset " + dialect.quoted(name));
+            needsClosing |= database.mayPrepareSessions();
         } else if (name.equals(SessionSettings.SCHEMA)) {
             noteSchema(dialect);
         } else if (name.equals(SessionSettings.TABLE_LOCKS)) {

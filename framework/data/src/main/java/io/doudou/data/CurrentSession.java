@@ -10,12 +10,25 @@ final class CurrentSession {
 
     /** The transactions of jOOQ and JDBC, which begin in one call and end in another. */
     @SuppressWarnings("ThreadLocalUsage") // A thread has a transaction for each database.
-    private final ThreadLocal<@Nullable Session> entered = new ThreadLocal<>();
+    private final ThreadLocal<@Nullable Entry> entered = new ThreadLocal<>();
+
+    private final SpringTransactions spring;
+
+    CurrentSession(SpringTransactions spring) {
+        this.spring = spring;
+    }
 
     /** The transaction of this thread; null outside of one. */
     @Nullable Session get() {
-        var session = scoped.isBound() ? scoped.get() : entered.get();
-        return session != null && session.isOpen() ? session : null;
+        if (scoped.isBound()) {
+            return scoped.get().isOpen() ? scoped.get() : null;
+        }
+        var entry = innermost();
+        return entry == null || isSuspended(entry.session().libraries()) ? null : entry.session();
+    }
+
+    private boolean isSuspended(LibraryParts libraries) {
+        return libraries.isOfSpring() && (libraries.isSuspended() || spring.wantsNone());
     }
 
     <T extends @Nullable Object, X extends Throwable> T call(
@@ -25,11 +38,30 @@ final class CurrentSession {
 
     /** Makes a transaction that of this thread, until it ends. */
     void enter(Session session) {
-        entered.set(session);
+        entered.set(new Entry(session, innermost()));
     }
 
-    /** Forgets the transaction that was entered, and has ended. */
-    void leave() {
-        entered.remove();
+    /** Forgets a transaction that was entered, and ends now. */
+    void leave(Session session) {
+        var entry = innermost();
+        if (entry != null && entry.session().equals(session)) {
+            entry = entry.suspended();
+        }
+        if (entry == null) {
+            entered.remove();
+        } else {
+            entered.set(entry);
+        }
     }
+
+    /** Skips the transactions that another thread has ended. */
+    private @Nullable Entry innermost() {
+        var entry = entered.get();
+        while (entry != null && !entry.session().isOpen()) {
+            entry = entry.suspended();
+        }
+        return entry;
+    }
+
+    private record Entry(Session session, @Nullable Entry suspended) {}
 }

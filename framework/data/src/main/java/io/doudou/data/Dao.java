@@ -91,7 +91,7 @@ public abstract class Dao<R, K> {
 
     /** Inserts all rows atomically, much faster than one by one, and returns them in order. */
     public final List<R> insertAll(List<R> rows) {
-        return database.transaction(() -> inserts.insertAll(rows));
+        return database.atomically(() -> inserts.insertAll(rows));
     }
 
     /**

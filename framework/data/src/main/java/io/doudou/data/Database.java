@@ -3,6 +3,7 @@ package io.doudou.data;
 import com.zaxxer.hikari.HikariConfig;
 
 import io.doudou.api.Api;
+import io.doudou.api.Experimental;
 import io.doudou.call.DatabaseSpans;
 import io.doudou.call.SpanRecorder;
 import io.doudou.figure.Figure;
@@ -19,9 +20,13 @@ import org.jspecify.annotations.Nullable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
+
+import javax.sql.DataSource;
 
 /**
  * A database with its connection pool. Thread-safe.
@@ -51,7 +56,10 @@ public final class Database implements Resource {
     private final MemoryDatabase memory;
     private final ConnectionPool pool;
     private final UserRotation userRotation;
-    private final CurrentSession sessions = new CurrentSession();
+    private final DataSource shared = new SharedDataSource(this);
+    private final @Nullable TakenSource taken;
+    private final SpringTransactions spring;
+    private final CurrentSession sessions;
     private final SerialTurns serialTurns;
     private final CommitTurns commitTurns;
     private final PageLimit pageLimit;
@@ -81,7 +89,13 @@ public final class Database implements Resource {
             Supplier<DatabaseAddress> current,
             int connectionsMax,
             Duration timeout,
-            PageLimit pageLimit) {
+            PageLimit pageLimit,
+            @Nullable TakenSource taken) {
+        this.taken = taken;
+        this.spring =
+                new SpringTransactions(
+                        shared, taken == null ? null : taken.original(), address, callSiteWarnings);
+        this.sessions = new CurrentSession(spring);
         this.name = name;
         this.pageLimit = pageLimit;
         this.address = address;
@@ -89,13 +103,13 @@ public final class Database implements Resource {
         this.dialect = Dialect.ofUrl(address.url());
         this.serialTurns = new SerialTurns(dialect, timeout);
         this.commitTurns = new CommitTurns(address.url());
-        this.driver = new DriverSource(address, current);
-        this.memory = MemoryDatabase.keep(address);
+        this.driver = new DriverSource(address, current, taken);
+        this.memory = MemoryDatabase.keep(address, taken);
         this.silence = new SilenceWatch(driver, this::renewPool, workers, ticker);
         this.failover = new FailoverWatch(driver, this::renewPool, workers, ticker);
         driver.observe(this::watch);
         var connector = new RetryingConnector(driver, ticker);
-        this.pool = pool(connector, dialect, connectionsMax, timeout);
+        this.pool = pool(connector, dialect, connectionsMax, timeout, taken);
         this.userRotation = new UserRotation(driver, pool, ticker);
     }
 
@@ -157,7 +171,8 @@ public final class Database implements Resource {
                         current,
                         settings.get(DatabaseOptions.CONNECTIONS_MAX),
                         settings.get(DatabaseOptions.CONNECTION_TIMEOUT),
-                        PageLimit.of(settings));
+                        PageLimit.of(settings),
+                        null);
         if (settings.get(DatabaseOptions.SQL_LOG)) {
             boolean showsValues = settings.get(DatabaseOptions.SQL_LOG_VALUES);
             database.addListener(new StatementLog(database.dialect, showsValues, database.ticker));
@@ -170,17 +185,50 @@ public final class Database implements Resource {
     /** Opens the database at a JDBC URL, with default settings. */
     public static Database at(String url) {
         var address = new DatabaseAddress(url, "", "").forPool();
+        return withDefaults(address, () -> address, null);
+    }
+
+    /**
+     * Opens the database of a {@code HikariDataSource} or of a driver's own DataSource. All other
+     * code must then use {@link #dataSource()}. A pool is replaced by one with its settings, and is
+     * <b>closed</b>, so that no code bypasses the transactions by mistake.
+     *
+     * @throws IllegalArgumentException for another kind of pool, a proxy, or a pool that is in use
+     * @throws DatabaseUnavailable if a driver's DataSource gives no connection
+     */
+    @Experimental
+    public static Database takeOver(DataSource source) {
+        var taken = TakenSource.of(source);
+        var address = taken.address();
+        // Refuses an unsupported database while its pool is still open.
+        var _ = Dialect.ofUrl(address.url());
+        try (var _ = MemoryDatabase.keep(address, taken)) {
+            taken.closePool();
+            return withDefaults(
+                    address, taken.driver() == null ? taken::address : () -> address, taken);
+        }
+    }
+
+    private static Database withDefaults(
+            DatabaseAddress address,
+            Supplier<DatabaseAddress> current,
+            @Nullable TakenSource taken) {
         return new Database(
                 MAIN,
                 address,
-                () -> address,
+                current,
                 DatabaseOptions.CONNECTIONS_MAX.fallback(),
                 DatabaseOptions.CONNECTION_TIMEOUT.fallback(),
-                PageLimit.of(Settings.none()));
+                PageLimit.of(Settings.none()),
+                taken);
     }
 
     private static ConnectionPool pool(
-            RetryingConnector connector, Dialect dialect, int connectionsMax, Duration timeout) {
+            RetryingConnector connector,
+            Dialect dialect,
+            int connectionsMax,
+            Duration timeout,
+            @Nullable TakenSource taken) {
         var config = new HikariConfig();
         config.setDataSource(connector);
         config.setMaximumPoolSize(connectionsMax);
@@ -190,6 +238,9 @@ public final class Database implements Resource {
         if (dialect.isMySql()) {
             // Points in time are stored in UTC, also by the server's own CURRENT_TIMESTAMP.
             config.setConnectionInitSql("set time_zone = '+00:00', " + SortLength.SETTING);
+        }
+        if (taken != null) {
+            taken.configure(config);
         }
         return new ConnectionPool(config, connector, dialect);
     }
@@ -233,6 +284,27 @@ public final class Database implements Resource {
             jooq = context;
         }
         return context;
+    }
+
+    /**
+     * The DataSource for libraries such as Hibernate, MyBatis, Jdbi and Spring, which shares this
+     * database's pool, transactions and traces.
+     *
+     * <p>A connection that is taken inside a transaction joins it: its commit and close do not end
+     * that one, and its rollback makes that one throw. Outside, a transaction that a library begins
+     * is that of its thread, and DAOs and the outbox join it.
+     */
+    @Experimental
+    public DataSource dataSource() {
+        if (dialect.isMySql()
+                && !ZoneId.systemDefault().normalized().equals(ZoneOffset.UTC)
+                && !limits().mentions("connectionTimeZone")) {
+            callSiteWarnings.warn(
+                    "the connections of a Database use UTC, but the driver sends a library's times"
+                            + " in the JVM's zone, which shifts them in timestamp columns: run the"
+                            + " JVM with -Duser.timezone=UTC");
+        }
+        return shared;
     }
 
     /** As {@link #jooq}, but faster, for the statements of DAOs. */
@@ -288,6 +360,12 @@ public final class Database implements Resource {
                 : session.nested(terms, work);
     }
 
+    /** Runs several statements of a DAO, which fail as one. */
+    <T extends @Nullable Object> T atomically(Work<T, RuntimeException> statements) {
+        var session = sessions.get();
+        return session == null ? transaction(statements) : session.nested(statements);
+    }
+
     /**
      * Runs an action on the same thread after the current transaction commits, and never after a
      * rollback. Outside a transaction the action runs immediately.
@@ -334,7 +412,7 @@ public final class Database implements Resource {
         if (session != null) {
             session.beforeStatement();
         }
-        var connection = session == null ? connect() : session.connection();
+        var connection = session == null ? connect() : session.directConnection();
         try {
             return work.on(connection);
         } catch (SQLException failure) {
@@ -393,6 +471,7 @@ public final class Database implements Resource {
 
     /** Borrows a connection from the pool, for {@link #release}. */
     Connection connect() {
+        spring.requireShared();
         var heldConnection = held;
         if (heldConnection != null) {
             Interrupts.check();
@@ -458,6 +537,14 @@ public final class Database implements Resource {
 
     SerialTurns serialTurns() {
         return serialTurns;
+    }
+
+    SpringTransactions spring() {
+        return spring;
+    }
+
+    boolean mayPrepareSessions() {
+        return taken != null && taken.mayPrepareSessions();
     }
 
     CurrentSession sessions() {

@@ -32,6 +32,7 @@ final class DriverSource implements DataSource {
     private final DatabaseAddress address;
     private final DriverLimits limits;
     private final DataSource driver;
+    private final @Nullable TakenSource taken;
     private final RotatingLogin login;
     private final @Nullable SqliteConnections sqlite;
     private final AtomicBoolean isVersionChecked = new AtomicBoolean();
@@ -48,11 +49,19 @@ final class DriverSource implements DataSource {
 
     /** Asks {@code current} for the login of each connection, unless the database is in memory. */
     DriverSource(DatabaseAddress address, Supplier<DatabaseAddress> current) {
+        this(address, current, null);
+    }
+
+    DriverSource(
+            DatabaseAddress address,
+            Supplier<DatabaseAddress> current,
+            @Nullable TakenSource taken) {
+        this.taken = taken;
         this.login =
                 new RotatingLogin(
                         address, MemoryDatabase.isInMemory(address) ? () -> address : current);
         this.address = address;
-        this.limits = new DriverLimits(address.url());
+        this.limits = limitsOf(address);
         this.driver = driver(address);
         this.sqlite =
                 Dialect.ofUrl(address.url()) == Dialect.SQLITE
@@ -60,12 +69,27 @@ final class DriverSource implements DataSource {
                         : null;
     }
 
-    private static DataSource driver(DatabaseAddress address) {
-        var limits = new DriverLimits(address.url());
+    /** The driver's settings of a pool that was taken over count as those in the URL. */
+    private DriverLimits limitsOf(DatabaseAddress at) {
+        var url = new StringBuilder(at.url());
+        if (taken != null) {
+            taken.properties().forEach((name, value) -> url.append("&" + name + "=" + value));
+        }
+        return new DriverLimits(url.toString());
+    }
+
+    private DataSource driver(DatabaseAddress address) {
+        if (taken != null && taken.driver() != null) {
+            return taken.driver();
+        }
+        var limits = limitsOf(address);
         var properties = limits.forLogin(address.credentials());
         limits.addSocketFactory(properties);
         if (Dialect.ofUrl(address.url()) == Dialect.POSTGRES) {
             PostgresDriver.addSavepoints(properties);
+        }
+        if (taken != null) {
+            properties.putAll(taken.properties());
         }
         try {
             return new DriverDataSource(address.url(), null, properties, null, null);
@@ -101,7 +125,11 @@ final class DriverSource implements DataSource {
             var connection = connect();
             try {
                 var backend = Backend.of(connection, limits.dialect());
-                return new Login(limits.endLogin(connection), sockets.socket(), backend);
+                boolean isOwnLogin = taken == null || taken.driver() == null;
+                return new Login(
+                        isOwnLogin ? limits.endLogin(connection) : connection,
+                        sockets.socket(),
+                        backend);
             } catch (SQLException failure) {
                 connection.close();
                 throw failure;
@@ -127,9 +155,17 @@ final class DriverSource implements DataSource {
     }
 
     private Connection connect() throws SQLException {
-        var connection = login.connect(current -> MariaDbTls.connect(current, this::open));
+        var connection =
+                login.connect(
+                        current ->
+                                taken == null
+                                        ? MariaDbTls.connect(current, this::open)
+                                        : open(current));
         try {
             isBehindPooler |= PostgresPooler.adapt(connection, address);
+            if (taken != null) {
+                taken.initialize(connection);
+            }
             if (!isVersionChecked.getAndSet(true)) {
                 var server = connection.getMetaData();
                 ServerVersions.warning(
@@ -147,6 +183,9 @@ final class DriverSource implements DataSource {
 
     private Connection open(DatabaseAddress at) throws SQLException {
         try {
+            if (taken != null && taken.driver() != null) {
+                return taken.open(driver);
+            }
             return (at.equals(address) ? driver : driver(at)).getConnection();
         } catch (SQLException failure) {
             boolean isSilence =

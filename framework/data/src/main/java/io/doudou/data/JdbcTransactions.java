@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 import java.sql.SQLException;
 
 /** The meaning of JDBC's transaction methods on a {@link LentConnection}. */
-sealed interface JdbcTransactions permits NestedJdbcTransactions, OutermostJdbcTransactions {
+sealed interface JdbcTransactions
+        permits LibraryTransactions, NestedJdbcTransactions, OutermostJdbcTransactions {
 
     /** The transaction that statements belong to; null in auto-commit mode. */
     @Nullable Session session();

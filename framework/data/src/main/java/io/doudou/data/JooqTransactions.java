@@ -24,7 +24,10 @@ record JooqTransactions(Database database) implements TransactionProvider {
             var outermost = PooledTransaction.begin(database, terms(context.properties()));
             session = outermost.session();
             database.sessions().enter(session);
-            context.transaction(new Ends(leaving(outermost::commit), leaving(outermost::rollBack)));
+            context.transaction(
+                    new Ends(
+                            leaving(session, outermost::commit),
+                            leaving(session, outermost::rollBack)));
         } else {
             var nested = session.nest(terms(context.properties()));
             context.transaction(new Ends(nested::commit, nested::rollBack));
@@ -33,9 +36,9 @@ record JooqTransactions(Database database) implements TransactionProvider {
         configuration.set(new JooqSession(database, session, true));
     }
 
-    private Runnable leaving(Runnable end) {
+    private Runnable leaving(Session session, Runnable end) {
         return () -> {
-            database.sessions().leave();
+            database.sessions().leave(session);
             end.run();
         };
     }

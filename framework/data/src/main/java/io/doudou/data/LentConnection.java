@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.fault.Cancelled;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger;
@@ -8,6 +10,7 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
@@ -16,15 +19,15 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * The connection that jOOQ and the program's JDBC code get. It reports each failure to the
- * transaction before the code can catch it, and turns JDBC's transactions into this package's. Not
- * thread-safe.
+ * The connection that jOOQ, other libraries and the program's JDBC code get. It reports each
+ * failure to the transaction before the code can catch it, and turns JDBC's transactions into this
+ * package's. Not thread-safe.
  */
 final class LentConnection implements InvocationHandler {
 
     private static final Logger LOG = System.getLogger(LentConnection.class.getName());
 
-    private static final String LEFT_OPEN =
+    static final String LEFT_OPEN =
             "SQL left a transaction open, so it was rolled back: use database.transaction, or"
                     + " commit before the connection is returned to the pool";
 
@@ -39,7 +42,7 @@ final class LentConnection implements InvocationHandler {
     private boolean closed;
     private boolean isNestedReadOnly;
 
-    private LentConnection(Database database, Connection target, JdbcTransactions transactions) {
+    LentConnection(Database database, Connection target, JdbcTransactions transactions) {
         this.database = database;
         this.target = target;
         this.transactions = transactions;
@@ -75,7 +78,8 @@ final class LentConnection implements InvocationHandler {
     }
 
     private boolean isNested() {
-        return transactions instanceof NestedJdbcTransactions;
+        return transactions instanceof NestedJdbcTransactions
+                || transactions instanceof JoinedLibraryTransactions;
     }
 
     /** Translates the failure of the code that had the loan. */
@@ -129,8 +133,17 @@ final class LentConnection implements InvocationHandler {
                 case "hashCode" -> System.identityHashCode(self);
                 case "toString" -> target.toString();
                 case "isClosed" -> closed || target.isClosed();
-                // The lender closes it, and knows by then whether the code has succeeded.
-                case "close" -> null;
+                case "close" -> {
+                    // Otherwise the lender does, which knows whether the code has succeeded.
+                    if (transactions instanceof LibraryTransactions) {
+                        close(false);
+                    }
+                    yield null;
+                }
+                case "getAutoCommit" ->
+                        transactions instanceof LibraryTransactions library && !closed
+                                ? library.getAutoCommit()
+                                : call(method, arguments);
                 case "isWrapperFor" ->
                         isThisClass(arguments)
                                 || target.isWrapperFor((Class<?>) argument(arguments));
@@ -209,7 +222,19 @@ final class LentConnection implements InvocationHandler {
             var sql = given != null && given[0] instanceof String text ? text : "";
             return LentStatement.of(this, statement, sql);
         }
-        return result;
+        return result instanceof DatabaseMetaData metadata
+                        && transactions instanceof LibraryTransactions
+                ? lentMetadata(metadata)
+                : result;
+    }
+
+    private DatabaseMetaData lentMetadata(DatabaseMetaData metadata) {
+        return ConnectionProxy.proxy(
+                DatabaseMetaData.class,
+                (_, method, arguments) ->
+                        method.getName().equals("getConnection")
+                                ? proxy
+                                : forward(metadata, method, arguments));
     }
 
     Dialect dialect() {
@@ -226,7 +251,7 @@ final class LentConnection implements InvocationHandler {
                 throw new SQLException(
                         "this connection was taken before the transaction began, so a rollback"
                                 + " would not undo its changes: call database.jdbc inside the"
-                                + " transaction");
+                                + " transaction, or open the library's session there");
             }
             if (!sql.isEmpty() && hasStatement(sql, SqlEffect::mayBeginTransaction)) {
                 transactions.suspectTransaction();
@@ -237,6 +262,9 @@ final class LentConnection implements InvocationHandler {
         session.beforeStatement();
         refuseControl(sql);
         noteChanges(sql);
+        if (session.libraries().count() > 0 && hasStatement(sql, SqlEffect::writes)) {
+            session.libraries().noteWrite(transactions);
+        }
         if (isNestedReadOnly && hasStatement(sql, SqlEffect::writes)) {
             session.warnOfWrite();
         }
@@ -293,6 +321,9 @@ final class LentConnection implements InvocationHandler {
         if (closed) {
             throw new SQLException("the connection was used after it was returned to the pool");
         }
+        if (transactions instanceof LibraryTransactions library) {
+            library.requireUsable();
+        }
     }
 
     /**
@@ -317,6 +348,15 @@ final class LentConnection implements InvocationHandler {
         var session = session();
         if (session != null && session.isOpen()) {
             session.note(failure);
+        }
+        if (transactions instanceof LibraryTransactions
+                && !closed
+                && (session == null || session.isOpen())) {
+            // No lender sees this failure, which may show an outage or a failover.
+            if (failed(failure) instanceof Cancelled cancelled) {
+                // By this cause the server knows that a caller has hung up, and logs no error.
+                return new SQLException(failure.getMessage(), failure.getSQLState(), cancelled);
+            }
         }
         return failure;
     }

@@ -27,9 +27,15 @@ final class MemoryDatabase implements AutoCloseable {
 
     /** Keeps the database until {@link #close}; does nothing if it is not in memory. */
     static MemoryDatabase keep(DatabaseAddress address) {
+        return keep(address, null);
+    }
+
+    static MemoryDatabase keep(DatabaseAddress address, @Nullable TakenSource taken) {
         try {
             return new MemoryDatabase(
-                    isInMemory(address) ? new DriverSource(address).getConnection() : null);
+                    isInMemory(address)
+                            ? new DriverSource(address, () -> address, taken).getConnection()
+                            : null);
         } catch (SQLException failure) {
             LOG.log(Level.DEBUG, "no connection; the first statement will report why", failure);
             return new MemoryDatabase(null);

@@ -58,7 +58,8 @@ final class OutermostJdbcTransactions implements JdbcTransactions {
         if (database.sessions().get() != null) {
             throw new SQLException(
                     "this connection was taken before the transaction began, and cannot begin"
-                            + " another: call database.jdbc inside the transaction");
+                            + " another: call database.jdbc inside the transaction, or open the"
+                            + " library's session there");
         }
         enter(database.begin(borrowed, changes, Transaction.PLAIN));
     }
@@ -158,7 +159,7 @@ final class OutermostJdbcTransactions implements JdbcTransactions {
             return;
         }
         session = null;
-        database.sessions().leave();
+        database.sessions().leave(ending);
         try {
             if (!isReusable) {
                 ending.abort("an earlier rollback on this connection has failed", null);

@@ -50,7 +50,7 @@ record RowChanges<R>(
         if (json == null || json.columns().isEmpty()) {
             return database.changing(() -> updateNow(where, row, changed, Map.of()));
         }
-        return database.transaction(() -> updateNow(where, row, changed, merged(json, where)));
+        return database.atomically(() -> updateNow(where, row, changed, merged(json, where)));
     }
 
     private Map<Column<?>, String> merged(JsonUpdate json, Condition where) {

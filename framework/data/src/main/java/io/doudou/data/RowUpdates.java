@@ -77,7 +77,7 @@ final class RowUpdates<R, K> {
 
     Optional<R> updatePresent(R row) {
         var present = present(row);
-        return database.transaction(
+        return database.atomically(
                 () -> update(row, present).map(stored -> checkSkipped(row, present, stored)));
     }
 
@@ -138,7 +138,7 @@ final class RowUpdates<R, K> {
                         && !present(row).containsAll(matchColumns))) {
             return insertUnmatched(row);
         }
-        return database.transaction(
+        return database.atomically(
                 () -> {
                     var stored = upsertMerging(matchColumns, row, changed);
                     losses.checkUpsert(row, stored, matchColumns);
@@ -225,7 +225,7 @@ final class RowUpdates<R, K> {
             }
         }
         try {
-            database.transaction(() -> inserts.insert(row));
+            database.atomically(() -> inserts.insert(row));
         } catch (ConstraintViolated violated) {
             if (violated.rule() != ConstraintViolated.Rule.UNIQUE) {
                 throw violated;

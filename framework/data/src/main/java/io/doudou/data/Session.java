@@ -13,7 +13,9 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * One transaction on a borrowed connection, whichever API began it. Confined to one thread.
@@ -27,6 +29,8 @@ import java.util.function.Supplier;
 final class Session {
 
     private static final Logger LOG = System.getLogger(Session.class.getName());
+
+    private static final int CAUSES_MAX = 10;
 
     private final Database database;
     private final Transaction terms;
@@ -45,9 +49,13 @@ final class Session {
 
     private final @Nullable TimeLimit limit;
     private final List<Runnable> afterCommit = new ArrayList<>();
+    private final LibraryParts libraries = new LibraryParts();
 
     /** Creates the exception that says why the transaction was aborted. */
     private @Nullable Supplier<RuntimeException> abortion;
+
+    /** The level of the nested transaction whose rollback lifts the abortion; 0 if none does. */
+    private int abortedLevel;
 
     private @Nullable SQLException noted;
     private int depth;
@@ -139,6 +147,24 @@ final class Session {
                 : ConnectionProxy.of(connection, this::checkReadOnly);
     }
 
+    /** As {@link #connection}, for the statements of DAOs, which no {@link LentConnection} sees. */
+    Connection directConnection() {
+        return libraries.count() == 0
+                ? connection()
+                : ConnectionProxy.of(connection(), this::noteWrite);
+    }
+
+    private StatementListener.Run noteWrite(StatementListener.Execution execution) {
+        if (SqlEffect.writes(execution.sql())) {
+            libraries.noteWrite(null);
+        }
+        return _ -> {};
+    }
+
+    LibraryParts libraries() {
+        return libraries;
+    }
+
     private StatementListener.Run checkReadOnly(StatementListener.Execution execution) {
         if (readOnlyParts > 0 && ReadOnlyCheck.writes(execution.sql(), dialect)) {
             warnOfWrite();
@@ -188,7 +214,7 @@ final class Session {
         return abortion != null;
     }
 
-    private void requireNotAborted() {
+    void requireNotAborted() {
         if (abortion != null) {
             throw abortion.get();
         }
@@ -237,8 +263,26 @@ final class Session {
 
     /** Aborts the transaction, unless it is aborted already. */
     void abort(String reason, @Nullable Throwable cause) {
+        abortedLevel = 0;
         if (abortion == null) {
             abortion = () -> new StatementRefused(reason, cause);
+        }
+    }
+
+    /** Aborts the innermost nested transaction, or without one the whole transaction. */
+    void abortInnermost(String reason) {
+        if (abortion == null) {
+            abort(reason, null);
+            abortedLevel = depth;
+        }
+    }
+
+    private void abortIfLibraryIsOpen(int openBefore) {
+        if (libraries.count() > openBefore) {
+            abort(
+                    "a library's transaction is still open, so the surrounding one is rolled back:"
+                            + " commit and close the library's session inside it",
+                    null);
         }
     }
 
@@ -265,14 +309,18 @@ final class Session {
         afterCommit.subList(Math.min(count, afterCommit.size()), afterCommit.size()).clear();
     }
 
-    /** Runs work under a savepoint, so that its failure rolls back only its own changes. */
+    /** Runs statements under a savepoint, so that they fail as one. No library's code may run. */
     <T extends @Nullable Object, X extends Throwable> T nested(Database.Work<T, X> work) throws X {
-        return nested(Transaction.PLAIN, work);
+        return run(nest(Transaction.PLAIN, true), work);
     }
 
     <T extends @Nullable Object, X extends Throwable> T nested(
             Transaction wanted, Database.Work<T, X> work) throws X {
-        var part = nest(wanted);
+        return run(nest(wanted), work);
+    }
+
+    private static <T extends @Nullable Object, X extends Throwable> T run(
+            Nested part, Database.Work<T, X> work) throws X {
         T result;
         try {
             result = work.call();
@@ -290,10 +338,17 @@ final class Session {
     }
 
     Nested nest(Transaction wanted) {
+        return nest(wanted, false);
+    }
+
+    private Nested nest(Transaction wanted, boolean isStatement) {
         beforeStatement();
         NestedTerms.check(wanted, terms, this, database.callSiteWarnings());
         try {
-            return new Nested(hasSavepoints ? borrowed.setSavepoint() : null, wanted.isReadOnly());
+            boolean isRefused =
+                    dialect == Dialect.MYSQL && changes.isReadOnlyWanted() && borrowed.isReadOnly();
+            var savepoint = hasSavepoints && !isRefused ? borrowed.setSavepoint() : null;
+            return new Nested(savepoint, wanted.isReadOnly(), isStatement);
         } catch (SQLException failure) {
             throw failed(failure);
         }
@@ -301,6 +356,7 @@ final class Session {
 
     /** Ends the transaction with a commit, or throws; then {@link #rollBack} must follow. */
     void commit() {
+        abortIfLibraryIsOpen(0);
         requireNotAborted();
         if (limit != null && limit.end()) {
             throw limit.timedOut(null);
@@ -360,10 +416,28 @@ final class Session {
     }
 
     /** The exception for work that failed: after the timeout, a database failure is due to it. */
-    RuntimeException explained(DatabaseException failure) {
+    RuntimeException explained(RuntimeException thrown) {
+        if (!(thrown instanceof DatabaseException failure)) {
+            return libraries.wasJoined() ? unwrapped(thrown) : thrown;
+        }
         return limit != null && limit.end() && !(failure instanceof TransactionTimedOut)
                 ? limit.timedOut(failure)
                 : failure;
+    }
+
+    /** A library's exception must not hide a conflict, which is retried, or an interrupt. */
+    private RuntimeException unwrapped(RuntimeException failure) {
+        var reason = abortion == null ? null : abortion.get();
+        boolean isOfDatabase =
+                Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
+                        .limit(CAUSES_MAX)
+                        .anyMatch(
+                                each -> each instanceof SQLException || each instanceof Cancelled);
+        if (reason == null || reason.getClass() == StatementRefused.class || !isOfDatabase) {
+            return failure;
+        }
+        reason.addSuppressed(failure);
+        return reason;
     }
 
     /** The transaction has committed, so a failure of an action must not reach its caller. */
@@ -386,8 +460,11 @@ final class Session {
         private final int actionsBefore = actions();
         private final int implicitCommitsBefore = implicitCommits;
         private final int readOnlyPartsBefore = readOnlyParts;
+        private final int librariesBefore = libraries.count();
+        private final boolean isStatement;
 
-        private Nested(@Nullable Savepoint savepoint, boolean isReadOnly) {
+        private Nested(@Nullable Savepoint savepoint, boolean isReadOnly, boolean isStatement) {
+            this.isStatement = isStatement;
             readOnlyParts += isReadOnly ? 1 : 0;
             this.savepoint = savepoint;
         }
@@ -395,7 +472,11 @@ final class Session {
         /** Makes the changes part of the surrounding transaction, or undoes them and throws. */
         void commit() {
             leave();
-            requireNotAborted();
+            if (abortion != null) {
+                var reason = abortion.get();
+                undo();
+                throw reason;
+            }
             if (savepoint == null || implicitCommits > implicitCommitsBefore) {
                 return;
             }
@@ -419,11 +500,27 @@ final class Session {
             if (depth != level) {
                 abort("a nested transaction was ended while another one ran inside it", null);
             }
+            abortIfLibraryIsOpen(librariesBefore);
             readOnlyParts = readOnlyPartsBefore;
             depth = Math.min(depth, level - 1);
         }
 
         private void undo() {
+            if (abortedLevel == level) {
+                abortedLevel = 0;
+                abortion = null;
+            }
+            returnToSavepoint();
+            if (librariesBefore > 0 && !isStatement) {
+                // Hibernate may have flushed earlier changes here, or may flush these later.
+                abortInnermost(
+                        "a nested transaction failed inside a library's, which cannot undo a part"
+                                + " of its work, so that one is rolled back too: let the exception"
+                                + " pass, or use Spring's propagation NESTED or REQUIRES_NEW");
+            }
+        }
+
+        private void returnToSavepoint() {
             keepActions(actionsBefore);
             if (savepoint == null || abortion != null) {
                 return;

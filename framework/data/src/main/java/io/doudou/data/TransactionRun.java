@@ -42,7 +42,7 @@ record TransactionRun(Database database, Transaction terms, Ticker ticker, Rando
         T result;
         try {
             result = database.sessions().call(transaction.session(), work);
-        } catch (DatabaseException failure) {
+        } catch (RuntimeException failure) {
             var explained = transaction.session().explained(failure);
             transaction.rollBack();
             throw explained;

@@ -1,0 +1,112 @@
+package io.doudou.data;
+
+import org.jspecify.annotations.Nullable;
+
+import java.sql.SQLException;
+
+/**
+ * Inside a transaction, a library's transaction is a part of it. It has no savepoint, because
+ * libraries roll back without throwing, and the rest would then be committed without their changes.
+ */
+final class JoinedLibraryTransactions implements LibraryTransactions {
+
+    private static final String ROLLED_BACK =
+            "a library rolled back its transaction, or closed it without a commit, so the"
+                    + " surrounding one is rolled back too: commit it, or put it into a nested"
+                    + " database.transaction and catch the exception of that";
+
+    private final Session session;
+
+    private LibraryParts.@Nullable Part part;
+    private boolean hasCommitted;
+
+    JoinedLibraryTransactions(Session session) {
+        this.session = session;
+        session.libraries().noteJoin();
+    }
+
+    @Override
+    public Session session() {
+        return session;
+    }
+
+    @Override
+    public ConnectionChanges changes() {
+        return session.changes();
+    }
+
+    @Override
+    public void requireUsable() throws SQLException {
+        if (!session.isOpen()) {
+            throw new SQLException(
+                    "this connection belongs to a transaction that has ended: open and close the"
+                            + " library's session or handle inside the transaction");
+        }
+    }
+
+    @Override
+    public boolean getAutoCommit() {
+        return part == null;
+    }
+
+    @Override
+    public void setAutoCommit(boolean isOn) throws SQLException {
+        if (isOn) {
+            end();
+        } else if (part == null) {
+            if (Borrower.current() == Borrower.SPRING_TRANSACTION) {
+                throw SpringTransactions.begunInside();
+            }
+            part = session.libraries().begin(this);
+            hasCommitted = false;
+        }
+    }
+
+    /** The outermost transaction decides; {@link LentConnection} warns of writes. */
+    @Override
+    public void setReadOnly(boolean isOn) {}
+
+    /** A library must not weaken the level that the transaction has asked for. */
+    @Override
+    public void setIsolation(int level) throws SQLException {
+        if (level > session.isolationLevel()) {
+            throw new SQLException(
+                    "the isolation level of a running transaction cannot be raised: give the"
+                            + " outermost transaction this level");
+        }
+    }
+
+    @Override
+    public void commit() {
+        session.requireNotAborted();
+        if (part != null) {
+            end();
+            part = session.libraries().begin(this);
+            hasCommitted = true;
+        }
+    }
+
+    @Override
+    public void rollBack() {
+        if (part == null) {
+            session.abort(ROLLED_BACK, null);
+        } else if (!hasCommitted || part.hasWrites()) {
+            session.abortInnermost(ROLLED_BACK);
+        }
+    }
+
+    @Override
+    public void close(boolean hasSucceeded) {
+        if (part != null && part.hasWrites()) {
+            session.abortInnermost(ROLLED_BACK);
+        }
+        end();
+    }
+
+    private void end() {
+        if (part != null) {
+            part.end();
+            part = null;
+        }
+    }
+}

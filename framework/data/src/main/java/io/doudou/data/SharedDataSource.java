@@ -1,0 +1,110 @@
+package io.doudou.data;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.PrintWriter;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
+import java.util.logging.Logger;
+
+import javax.sql.DataSource;
+
+/** Lends the pool and the transactions of a database to other libraries. Thread-safe. */
+final class SharedDataSource implements DataSource {
+
+    private final Database database;
+
+    SharedDataSource(Database database) {
+        this.database = database;
+    }
+
+    @Override
+    public Connection getConnection() throws SQLException {
+        try {
+            database.spring().requireShared();
+            var session = database.sessions().get();
+            return switch (Borrower.current()) {
+                case INDEPENDENT -> database.connect();
+                case SPRING_TRANSACTION -> session == null ? pooled(() -> {}) : suspending(session);
+                case OTHER -> session == null ? pooled(() -> {}) : joining(session);
+            };
+        } catch (DatabaseException failure) {
+            throw new TranslatedFailure(failure);
+        }
+    }
+
+    private Connection pooled(Runnable afterClose) {
+        var borrowed = database.connect();
+        var transactions = new OutermostLibraryTransactions(database, borrowed, afterClose);
+        return new LentConnection(database, borrowed, transactions).proxy();
+    }
+
+    /** Inside its own transaction, Spring begins another only if that must be independent. */
+    private Connection suspending(Session outer) throws SQLException {
+        if (!outer.libraries().isOfSpring()) {
+            throw SpringTransactions.begunInside();
+        }
+        var connection = pooled(() -> outer.libraries().setSuspended(false));
+        outer.libraries().setSuspended(true);
+        return connection;
+    }
+
+    private Connection joining(Session session) {
+        session.requireActive();
+        var transactions = new JoinedLibraryTransactions(session);
+        return new LentConnection(database, session.connection(), transactions).proxy();
+    }
+
+    @Override
+    public Connection getConnection(String user, String password) throws SQLException {
+        throw new SQLFeatureNotSupportedException(
+                "the Database has its own login: remove user and password from the library's"
+                        + " settings");
+    }
+
+    @Override
+    public @Nullable PrintWriter getLogWriter() {
+        return null;
+    }
+
+    @Override
+    public void setLogWriter(PrintWriter writer) throws SQLException {
+        throw new SQLFeatureNotSupportedException(
+                "to log statements, set " + DatabaseOptions.SQL_LOG.key());
+    }
+
+    @Override
+    public int getLoginTimeout() {
+        return 0;
+    }
+
+    @Override
+    public void setLoginTimeout(int seconds) throws SQLException {
+        throw new SQLFeatureNotSupportedException(
+                "to limit the wait, set " + DatabaseOptions.CONNECTION_TIMEOUT.key());
+    }
+
+    @Override
+    public Logger getParentLogger() throws SQLFeatureNotSupportedException {
+        throw new SQLFeatureNotSupportedException("the Database logs through System.Logger");
+    }
+
+    @Override
+    public <T> T unwrap(Class<T> type) throws SQLException {
+        if (!isWrapperFor(type)) {
+            throw new SQLException("the pool is not exposed, because it bypasses transactions");
+        }
+        return type.cast(this);
+    }
+
+    @Override
+    public boolean isWrapperFor(Class<?> type) {
+        return type.isInstance(this);
+    }
+
+    @Override
+    public String toString() {
+        return "the DataSource of the " + database;
+    }
+}
