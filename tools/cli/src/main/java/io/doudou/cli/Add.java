@@ -83,7 +83,7 @@ final class Add implements Runnable {
                             .distinct()
                             .toList());
         }
-        return Project.ofOneService(context.folder());
+        return Project.containing(context.folder()).serviceOrAll(context.folder());
     }
 
     private void showSteps(Feature feature) {

@@ -1,5 +1,6 @@
 package io.doudou.cli;
 
+import io.doudou.cli.project.BuildTool;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.time.Ticker;
@@ -34,6 +35,16 @@ record CommandContext(
     /** A copy with another current folder. */
     CommandContext in(Path other) {
         return new CommandContext(terminal, shell, other, environment, ticker);
+    }
+
+    /** A copy in a service's folder, if the command was started above it. */
+    CommandContext downTo(Path home) {
+        return home.startsWith(folder) ? in(home) : this;
+    }
+
+    /** Maven or Gradle, for the current folder. */
+    BuildTool buildTool() {
+        return BuildTool.of(folder, shell, terminal, Version.number());
     }
 
     /** Resolves a path that the user typed against the current folder. */

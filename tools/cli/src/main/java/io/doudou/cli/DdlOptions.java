@@ -3,7 +3,6 @@ package io.doudou.cli;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Javac.Analysis;
-import io.doudou.cli.project.Maven;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.table.ProjectTables;
 import io.doudou.data.schema.Planner;
@@ -67,15 +66,10 @@ final class DdlOptions {
 
     /** Compiles the current project and passes it to {@code reader}. */
     <T> T read(CommandContext context, ProjectReader<T> reader) {
-        var project = Project.ofOneService(context.folder());
+        var project = context.buildTool().project().serviceOrAll(context.folder());
         var code = new ProjectCode(context, project);
-        var settings = settings(context);
-        var libraries =
-                new Maven(context.shell())
-                        .libraries(project).values().stream()
-                                .flatMap(each -> each.toRun().stream())
-                                .distinct()
-                                .toList();
+        var settings = settings(context.downTo(project.home()));
+        var libraries = code.runtimeLibraries();
         try (var javac = new Javac()) {
             return code.analyze(
                     javac,

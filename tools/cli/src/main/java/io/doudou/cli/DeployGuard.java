@@ -6,8 +6,8 @@ import io.doudou.cli.change.Report;
 import io.doudou.cli.change.Verdict;
 import io.doudou.cli.kube.Kubectl;
 import io.doudou.cli.kube.PodTunnel;
+import io.doudou.cli.project.BuildTool;
 import io.doudou.cli.project.Failure;
-import io.doudou.cli.project.Project;
 import io.doudou.cli.shell.Shell;
 import io.doudou.contract.Contract;
 
@@ -15,7 +15,6 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,9 +34,7 @@ final class DeployGuard {
      * @throws Failure when something breaks
      */
     void check(CommandContext context, Kubectl kubectl, String service) {
-        if (!hasContract(context.folder())) {
-            return;
-        }
+
         var report = ask(context, kubectl, service);
         report.ifPresent(it -> it.print(context.terminal()));
         if (!despiteBreaks && report.filter(it -> it.verdict() == Verdict.BREAKS).isPresent()) {
@@ -48,14 +45,17 @@ final class DeployGuard {
         }
     }
 
-    private static boolean hasContract(Path folder) {
-        return Files.exists(folder.resolve("pom.xml"))
-                && Project.containing(folder).modules().stream()
+    private static boolean hasContract(CommandContext context) {
+        return BuildTool.isBuild(context.folder())
+                && context.buildTool().project().modules().stream()
                         .anyMatch(it -> Files.exists(it.resources().resolve(Contract.FILE)));
     }
 
     private static Optional<Report> ask(CommandContext context, Kubectl kubectl, String service) {
         try {
+            if (!hasContract(context)) {
+                return Optional.empty();
+            }
             var pod = PodTunnel.runningPod(kubectl, service);
             if (pod.isEmpty()) {
                 return Optional.empty();

@@ -1,5 +1,6 @@
 package io.doudou.cli;
 
+import io.doudou.cli.project.BuildTool;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Shell.MissingProgram;
 import io.doudou.cli.shell.Terminal;
@@ -16,7 +17,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.util.Set;
 
 /**
@@ -182,7 +182,7 @@ public final class Doudou implements Runnable {
         var commands = parsed.asCommandLineList();
         if (ON_PROJECT.contains(commands.getLast().getCommand().getClass())
                 && commands.stream().noneMatch(CommandLine::isUsageHelpRequested)
-                && Files.isRegularFile(context.resolve("pom.xml"))) {
+                && BuildTool.isBuild(context.folder())) {
             VersionNotice.print(context.folder(), Version.number(), terminal);
         }
         return new CommandLine.RunLast().execute(parsed);

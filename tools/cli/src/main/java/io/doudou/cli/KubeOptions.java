@@ -3,8 +3,8 @@ package io.doudou.cli;
 import io.doudou.cli.kube.DeployedService;
 import io.doudou.cli.kube.Kubectl;
 import io.doudou.cli.kube.Manifests;
+import io.doudou.cli.project.BuildTool;
 import io.doudou.cli.project.Failure;
-import io.doudou.cli.project.Project;
 
 import picocli.CommandLine.Option;
 
@@ -38,12 +38,15 @@ final class KubeOptions {
             description = "The namespace. Default: that of the file, else of the context.")
     private Optional<String> namespace = Optional.empty();
 
+    /** Kept, because the build tool may have to run for it. */
+    private Optional<Path> home = Optional.empty();
+
     /** The folder with the service's {@code .env}. */
     Path project(CommandContext context) {
-        var folder = context.folder();
-        return Files.exists(folder.resolve("pom.xml"))
-                ? Project.containing(folder).service(folder).home()
-                : folder;
+        if (home.isEmpty() && BuildTool.isBuild(context.folder())) {
+            home = Optional.of(context.buildTool().home());
+        }
+        return home.orElse(context.folder());
     }
 
     String service(CommandContext context) {

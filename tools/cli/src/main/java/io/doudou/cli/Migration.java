@@ -66,7 +66,7 @@ final class Migration implements Callable<Integer> {
         var words = words();
         var terms = options.plannerTerms();
         var tables = options.tables(context);
-        var project = Project.ofOneService(context.folder());
+        var project = context.buildTool().project().serviceOrAll(context.folder());
         warnOfJavaMigrations(project);
         var migrations =
                 new MigrationFolder(project.mainModule().resources(), context.environment());

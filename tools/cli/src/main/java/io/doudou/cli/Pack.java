@@ -21,7 +21,7 @@ import java.util.concurrent.Callable;
             "",
             "Writes target/NAME: the jars, a cache that halves the time of the start, and"
                     + " bin/NAME,",
-            "which starts the service from any folder.",
+            "which starts the service from any folder. With Gradle, build/doudou replaces target.",
             "",
             "  doudou svc pack",
             "  doudou svc pack --runtime --zip      for machines without Java",
@@ -81,6 +81,10 @@ final class Pack implements Callable<Integer> {
     }
 
     private void show(Path home, Path file) {
-        context.terminal().line("  " + home.relativize(file));
+        context.terminal()
+                .line(
+                        "  "
+                                + (home.startsWith(context.folder()) ? context.folder() : home)
+                                        .relativize(file));
     }
 }

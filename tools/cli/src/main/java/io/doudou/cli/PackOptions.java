@@ -29,10 +29,10 @@ final class PackOptions {
         runtime = true;
     }
 
-    /** Packages a built service into {@code target/NAME}. */
+    /** Packages a built service into the project's output folder. */
     PackedService pack(CommandContext context, Service service, String name, boolean hasCache) {
         var packed = new Packing(service, name).run();
-        var fingerprints = service.project().home().resolve("target/doudou/pack");
+        var fingerprints = service.project().output().resolve("doudou/pack");
         if (runtime) {
             new JavaRuntime(context.shell(), context.terminal()).update(packed, fingerprints);
         } else {

@@ -6,7 +6,7 @@ import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Javac.Analysis;
-import io.doudou.cli.project.Maven;
+import io.doudou.cli.project.Libraries;
 import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.ProtoSources;
@@ -15,6 +15,7 @@ import io.doudou.cli.shell.Terminal;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
@@ -27,25 +28,32 @@ final class ProjectCode {
 
     private final Terminal terminal;
     private final Project project;
+    private final Collection<Libraries> libraries;
     private final List<Path> classPath;
 
-    /** Reads the class path; runs Maven if it is not cached. */
+    /** Reads the class path; runs the build tool if it is not cached. */
     ProjectCode(CommandContext context, Project project) {
         this.terminal = context.terminal();
         this.project = project;
         new ProtoSources(project).update(context.shell(), terminal);
-        this.classPath = jars(new Maven(context.shell()));
+        this.libraries = context.buildTool().libraries(project).values();
+        this.classPath = jars();
     }
 
     /**
      * The libraries of all modules, without the project's own modules, which are read as sources.
      */
-    private List<Path> jars(Maven maven) {
-        return maven.libraries(project, terminal).values().stream()
-                .flatMap(libraries -> libraries.toCompile().stream())
-                .filter(path -> !path.startsWith(project.root()))
+    private List<Path> jars() {
+        return libraries.stream()
+                .flatMap(each -> each.toCompile().stream())
+                .filter(path -> !project.isOwn(path))
                 .distinct()
                 .toList();
+    }
+
+    /** The libraries with which the modules run. */
+    List<Path> runtimeLibraries() {
+        return libraries.stream().flatMap(each -> each.toRun().stream()).distinct().toList();
     }
 
     /** The sources of all modules. */

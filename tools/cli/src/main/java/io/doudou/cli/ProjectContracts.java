@@ -1,9 +1,7 @@
 package io.doudou.cli;
 
 import io.doudou.cli.project.Failure;
-import io.doudou.cli.project.GradleContracts;
 import io.doudou.cli.project.ModuleContract;
-import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Service;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
@@ -40,13 +38,7 @@ final class ProjectContracts {
 
     /** Builds the project of the current folder. */
     static ProjectContracts compile(CommandContext context) throws IOException {
-        if (GradleContracts.isBuild(context.folder())) {
-            return new ProjectContracts(
-                    context, GradleContracts.compile(context.folder(), context.shell()));
-        }
-        var project = Project.containing(context.folder());
-        ServiceBuild.withoutContractWarnings(context).update(project);
-        return new ProjectContracts(context, ModuleContract.of(project));
+        return new ProjectContracts(context, context.buildTool().contracts());
     }
 
     /**

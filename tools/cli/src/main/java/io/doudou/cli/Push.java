@@ -105,7 +105,9 @@ final class Push implements Callable<Integer> {
         var service = ProjectContracts.buildRelease(context);
         var home = service.project().home();
         var name = Manifests.serviceName(home);
-        var plain = new Manifests(home, name, context.environment(), () -> nonSecret(service));
+        var plain =
+                new Manifests(home, name, context.environment(), () -> nonSecret(service))
+                        .withDatabase(service.project().usesDatabase());
         var manifests = service.isGateway() ? plain.ofGateway() : plain;
         manifests.check().forEach(context.terminal()::warning);
         // The class cache needs --runtime: it is valid only for the exact JVM that created it.
@@ -158,7 +160,8 @@ final class Push implements Callable<Integer> {
         arguments.addAll(List.of("--to", image, "--base", base.orElseGet(this::defaultBase)));
         tags.stream().skip(1).forEach(tag -> arguments.addAll(List.of("--tag", tag)));
         platforms.forEach(platform -> arguments.addAll(List.of("--platform", platform)));
-        arguments.addAll(List.of("--cache", home.resolve("target/doudou/image").toString()));
+        arguments.addAll(
+                List.of("--cache", service.project().output().resolve("doudou/image").toString()));
         user.ifPresent(name -> arguments.addAll(List.of("--login", name)));
         if (insecure) {
             arguments.add("--insecure");

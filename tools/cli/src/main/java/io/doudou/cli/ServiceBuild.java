@@ -1,18 +1,13 @@
 package io.doudou.cli;
 
-import io.doudou.cli.project.Build;
+import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.project.Failure;
-import io.doudou.cli.project.Javac;
-import io.doudou.cli.project.Libraries;
-import io.doudou.cli.project.Maven;
-import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Service;
 import io.doudou.cli.shell.Terminal;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 
 /** Brings the classes of a service up to date before a command starts or packs it. */
 final class ServiceBuild {
@@ -42,25 +37,12 @@ final class ServiceBuild {
      * @throws Failure when it does not compile
      */
     Service run() {
-        var project = Project.containing(context.folder()).service(context.folder());
+        var tool = context.buildTool();
+        var whole = tool.project();
+        var project = whole.service(context.folder());
         warnOfMissingSettings(project.home());
-        return Service.of(project, update(project));
-    }
-
-    /**
-     * Builds all modules of a project, which need not have a program, and returns their libraries.
-     */
-    Map<Module, Libraries> update(Project project) {
-        var maven = new Maven(context.shell());
-        if (Maven.librariesAreKnown(project) && Build.isCurrent(project)) {
-            return maven.libraries(project);
-        }
-        try (var step = terminal.step("Building " + project.home().getFileName())) {
-            var libraries = maven.libraries(project);
-            build(project, maven, libraries);
-            step.done();
-            return libraries;
-        }
+        warnOfNamesakes(whole, project.home());
+        return Service.of(project, tool.build(project, warnsOfBreaks));
     }
 
     /** A new clone lacks {@code .env}, and with it the loopback address and the logins. */
@@ -70,18 +52,17 @@ final class ServiceBuild {
         }
     }
 
-    private void build(Project project, Maven maven, Map<Module, Libraries> libraries) {
-        if (!Build.isPlain(project, Version.number())) {
-            Build.withMaven(project, maven);
-            return;
-        }
-        try (var javac = new Javac()) {
-            var errors =
-                    new Build(project, libraries, javac, warnsOfBreaks)
-                            .update()
-                            .report(project, terminal);
-            if (!errors.isEmpty()) {
-                throw new Failure("it does not compile", errors);
+    /**
+     * Services in {@code orders/app} and {@code users/app} would replace each other in a cluster.
+     */
+    private void warnOfNamesakes(Project whole, Path home) {
+        for (var other : whole.homes()) {
+            if (!other.equals(home)
+                    && other.endsWith(home.getFileName())
+                    && Manifests.serviceName(other).equals(Manifests.serviceName(home))) {
+                terminal.warning(
+                        "%s has the same name for its image and in Kubernetes; set GDD_SERVICE_NAME in .env"
+                                .formatted(whole.relativePath(other)));
             }
         }
     }

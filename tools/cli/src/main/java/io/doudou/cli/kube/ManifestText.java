@@ -2,12 +2,8 @@ package io.doudou.cli.kube;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.doudou.cli.project.Project;
-
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,17 +48,17 @@ final class ManifestText {
      * @param declared the options that the program declares as not secret
      */
     ManifestText(
-            Path project,
             String service,
             String image,
             PodSettings settings,
             Set<String> declared,
-            boolean isGateway) {
+            boolean isGateway,
+            boolean hasDatabase) {
         this.isGateway = isGateway;
         this.settings = settings;
         this.service = service;
         divide(declared);
-        if (hasDatabase(project) && !settings.shipped().containsKey("DB_HOST")) {
+        if (hasDatabase && !settings.shipped().containsKey("DB_HOST")) {
             // A database in a file would be lost with the pod.
             secrets.add(PodSettings.DATABASE);
         }
@@ -103,11 +99,6 @@ final class ManifestText {
                 && !shipped.containsKey("GDD_MANAGE_USER")) {
             nonSecret.put("GDD_MANAGE_USER", "admin");
         }
-    }
-
-    private static boolean hasDatabase(Path project) {
-        return Files.isRegularFile(project.resolve("pom.xml"))
-                && Project.containing(project).service(project).usesDatabase();
     }
 
     String deployment() {

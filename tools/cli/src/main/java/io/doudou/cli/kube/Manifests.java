@@ -44,6 +44,7 @@ public final class Manifests {
     private final PodSettings settings;
     private final Supplier<Set<String>> declared;
     private final boolean isGateway;
+    private final boolean hasDatabase;
 
     /**
      * @param project the folder with the service's {@code .env}
@@ -56,7 +57,7 @@ public final class Manifests {
             String service,
             Map<String, String> environment,
             Supplier<Set<String>> declared) {
-        this(project, service, PodSettings.ofProfile(project, environment), declared, false);
+        this(project, service, PodSettings.ofProfile(project, environment), declared, false, false);
     }
 
     private Manifests(
@@ -64,17 +65,24 @@ public final class Manifests {
             String service,
             PodSettings settings,
             Supplier<Set<String>> declared,
-            boolean isGateway) {
+            boolean isGateway,
+            boolean hasDatabase) {
         this.project = project;
         this.service = service;
         this.settings = settings;
         this.declared = declared;
         this.isGateway = isGateway;
+        this.hasDatabase = hasDatabase;
     }
 
     /** The same manifests for a program that is a gateway. */
     public Manifests ofGateway() {
-        return new Manifests(project, service, settings, declared, true);
+        return new Manifests(project, service, settings, declared, true, hasDatabase);
+    }
+
+    /** The same manifests for a program that has a database, or has none. */
+    public Manifests withDatabase(boolean has) {
+        return new Manifests(project, service, settings, declared, isGateway, has);
     }
 
     /** The folder with the static files of a gateway, if the profile names one. */
@@ -118,7 +126,8 @@ public final class Manifests {
         var existing = chosen(project, service, settings);
         if (existing.isEmpty()) {
             // The check does not depend on whether a value is in the ConfigMap or in the Secret.
-            var text = new ManifestText(project, service, service, settings, Set.of(), isGateway);
+            var text =
+                    new ManifestText(service, service, settings, Set.of(), isGateway, hasDatabase);
             var manifest = settings.isGossip() ? text.statefulSet() : text.deployment();
             new Protections(settings, new ManifestSettings(manifest), deployment(project, service))
                     .require(service, _ -> false);
@@ -164,7 +173,8 @@ public final class Manifests {
         if (!existing.isEmpty()) {
             return existing.stream().map(file -> update(file, service, image)).toList();
         }
-        var text = new ManifestText(project, service, image, settings, declared.get(), isGateway);
+        var text =
+                new ManifestText(service, image, settings, declared.get(), isGateway, hasDatabase);
         return List.of(
                 create(deployment(project, service), text.deployment()),
                 create(statefulSet(project, service), text.statefulSet()));

@@ -47,10 +47,7 @@ public final class Packing {
         var jar = jarName(service.module().classes());
         var packed =
                 new PackedService(
-                        service.project().home().resolve("target").resolve(name),
-                        name,
-                        service.mainClass(),
-                        jar);
+                        service.project().output().resolve(name), name, service.mainClass(), jar);
         try {
             put(packed.libraries(), libraries());
             put(packed.application(), application(jar));

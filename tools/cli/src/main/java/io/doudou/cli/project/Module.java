@@ -7,12 +7,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One Maven module of a project, laid out as Maven expects it.
+ * One module of a Maven project, or one project of a Gradle build.
  *
- * @param folder where its {@code pom.xml} lies
- * @param pom what that file says
+ * @param pom what its {@code pom.xml} says, or what Gradle says in the same terms
+ * @param warnings about parts of its build that are missing, or that commands do not follow
+ * @param whyNoService present if it is a program of another kind
  */
-public record Module(Path folder, Pom pom) {
+public record Module(
+        Path folder, Pom pom, Layout layout, List<String> warnings, Optional<String> whyNoService) {
+
+    /** A module that is laid out as Maven expects it. */
+    Module(Path folder, Pom pom) {
+        this(folder, pom, Layout.ofMaven(folder), List.of(), Optional.empty());
+    }
 
     public String name() {
         return pom.artifact();
@@ -28,15 +35,15 @@ public record Module(Path folder, Pom pom) {
     }
 
     public Path sources() {
-        return folder.resolve("src/main/java");
+        return layout.java().getFirst();
     }
 
     public Path resources() {
-        return folder.resolve("src/main/resources");
+        return layout.resources().getFirst();
     }
 
     public Path classes() {
-        return folder.resolve("target/classes");
+        return layout.classes();
     }
 
     public Path generatedSources() {
@@ -60,7 +67,10 @@ public record Module(Path folder, Pom pom) {
 
     /** All Java sources, sorted. */
     public List<Path> javaFiles() {
-        return files(sources(), ".java");
+        return layout.java().stream()
+                .flatMap(it -> files(it, ".java").stream())
+                .distinct()
+                .toList();
     }
 
     /** All files below a folder with this ending, sorted; none if the folder does not exist. */

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  * The modules of a project, each after its dependencies. Every command reads them again, because
  * files change.
  *
- * @param root the folder of the outermost {@code pom.xml}
+ * @param root the folder of the outermost {@code pom.xml}, or of Gradle's settings
  * @param home the folder in which the service runs, with its {@code .env}: the root, unless there
- *     are several services
+ *     are several services or the program is {@linkplain Layout#isStandalone standalone}
  */
 public record Project(Path root, List<Module> modules, Path home) {
 
@@ -28,6 +28,7 @@ public record Project(Path root, List<Module> modules, Path home) {
      * @throws Failure when this folder itself has no {@code pom.xml}
      */
     public static Project containing(Path folder) {
+        GradleFolder.refuse(folder);
         var pom = folder.resolve("pom.xml");
         if (!Files.isRegularFile(pom)) {
             throw new Failure(
@@ -42,14 +43,13 @@ public record Project(Path root, List<Module> modules, Path home) {
     }
 
     /**
-     * Like {@link #containing}, but reduced to the {@link #service} of the folder if there are
-     * several, because each has its own database.
+     * The {@link #service} of a folder, because each has its own database; the whole project if it
+     * has no program.
      *
-     * @throws Failure when there is no project, or the folder belongs to several services
+     * @throws Failure when the folder belongs to several services
      */
-    public static Project ofOneService(Path folder) {
-        var project = containing(folder);
-        return project.programsBelow(project.root()).size() > 1 ? project.service(folder) : project;
+    public Project serviceOrAll(Path folder) {
+        return programsBelow(root).isEmpty() ? this : service(folder);
     }
 
     private static Path outermost(Path folder) {
@@ -108,9 +108,12 @@ public record Project(Path root, List<Module> modules, Path home) {
     public Module program() {
         var programs = programsBelow(home);
         if (programs.isEmpty()) {
-            throw new Failure(
-                    "no module below %s sets the property doudou.main, so there is nothing to run"
-                            .formatted(root));
+            throw nothingToRun(root);
+        }
+        for (var program : programs) {
+            if (program.layout().isStandalone() && program.folder().equals(home)) {
+                return program;
+            }
         }
         if (programs.size() > 1) {
             var names = String.join(", ", programs.stream().map(Module::name).toList());
@@ -119,6 +122,15 @@ public record Project(Path root, List<Module> modules, Path home) {
                             .formatted(names));
         }
         return programs.getFirst();
+    }
+
+    static Failure nothingToRun(Path folder) {
+        return new Failure(
+                "no module below %s sets the property doudou.main, so there is nothing to run"
+                        .formatted(folder),
+                List.of(
+                        "With Gradle, a project with io.doudou:doudou may set the mainClass of the"
+                                + " plugin application instead."));
     }
 
     /**
@@ -170,16 +182,67 @@ public record Project(Path root, List<Module> modules, Path home) {
             near = Optional.ofNullable(near.getParent()).orElse(root);
         }
         var program = new Project(root, programsBelow(near), near).program();
+        var needed = withDependencies(program);
+        if (program.layout().isStandalone()) {
+            refuseUnrelated(folder, needed);
+            return new Project(root, needed, program.folder());
+        }
         if (programsBelow(root).size() == 1) {
             return this;
         }
-        var needed = new ArrayList<Module>();
-        addAfterDependencies(program, modules, needed, List.of());
         var part =
                 modules.stream()
                         .filter(module -> needed.stream().anyMatch(it -> encloses(module, it)))
                         .toList();
         return new Project(root, part, homeOf(program));
+    }
+
+    /** A command in the folder of a Spring Boot program must not pack or migrate its neighbour. */
+    private void refuseUnrelated(Path folder, List<Module> needed) {
+        for (var module : modules) {
+            if (module.folder().equals(folder)
+                    && needed.stream().noneMatch(it -> encloses(module, it))) {
+                throw new Failure(
+                        "%s is not a service, because %s"
+                                .formatted(
+                                        module.name(),
+                                        module.whyNoService().orElse("it has no main class")));
+            }
+        }
+    }
+
+    /** A module after all that it depends on. */
+    List<Module> withDependencies(Module module) {
+        var needed = new ArrayList<Module>();
+        addAfterDependencies(module, modules, needed, List.of());
+        return needed;
+    }
+
+    /** The {@link #home} of each program. */
+    public List<Path> homes() {
+        return programsBelow(root).stream().map(this::homeOf).toList();
+    }
+
+    /** The folder for the packed service. */
+    public Path output() {
+        return modules.stream()
+                .filter(module -> module.folder().equals(home))
+                .map(module -> module.layout().output())
+                .findFirst()
+                .orElse(home.resolve("target"));
+    }
+
+    /**
+     * Whether the project builds this entry of a class path. It may also keep others' jars in its
+     * folder.
+     */
+    public boolean isOwn(Path entry) {
+        return (entry.startsWith(root) && !entry.toString().endsWith(".jar"))
+                || modules.stream()
+                        .anyMatch(
+                                it ->
+                                        entry.equals(it.classes())
+                                                || entry.startsWith(it.layout().output()));
     }
 
     List<Module> programsBelow(Path folder) {
@@ -193,8 +256,16 @@ public record Project(Path root, List<Module> modules, Path home) {
         return other.folder().startsWith(module.folder());
     }
 
-    /** The outermost folder that contains this program and no other. */
+    /**
+     * Where a program runs: unless it is standalone, the outermost folder that contains no other.
+     */
     Path homeOf(Module program) {
+        if (program.layout().isStandalone()) {
+            return program.folder();
+        }
+        if (programsBelow(root).size() == 1) {
+            return root;
+        }
         var home = program.folder();
         for (var parent = home.getParent();
                 parent != null && programsBelow(parent).size() == 1;

@@ -1,19 +1,23 @@
 package io.doudou.cli.project;
 
+import io.doudou.cli.shell.Shell;
+import io.doudou.cli.shell.Terminal;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The Maven projects of a folder: the one that the folder belongs to, or those in the folders below
- * it.
+ * The projects of a folder: the one that the folder belongs to, or those in the folders below it.
  *
  * @param folder where the command runs
  * @param projects at least one
@@ -30,16 +34,45 @@ public record Repository(Path folder, List<Project> projects, Project whole) {
     private static final String DOUDOU_BUILD = "doudou-reactor";
 
     /**
-     * Finds the projects.
+     * Finds the Maven projects.
      *
      * @throws Failure when there is none, or a POM cannot be read
      */
     public static Repository in(Path folder) {
-        var projects = projectFolders(folder).stream().map(Repository::project).distinct().toList();
+        return of(folder, mavenProjects(folder));
+    }
+
+    /**
+     * Finds the projects of Maven and Gradle. A Gradle build that does not name Doudou, such as an
+     * Android app beside the services, is run only if it is the folder's own and there is nothing
+     * else.
+     *
+     * @throws Failure when there is none, or a build cannot be read
+     */
+    public static Repository in(Path folder, Shell shell, Terminal terminal) {
+        var projects = new ArrayList<>(mavenProjects(folder));
+        var roots = new HashSet<Path>();
+        for (var build : gradleFolders(folder)) {
+            var isOnly = build.equals(folder) && projects.isEmpty();
+            if (roots.add(GradleFolder.root(build))
+                    && (isOnly || GradleFolder.mentionsDoudou(build))) {
+                projects.add(new GradleTool(build, shell, terminal).project());
+            }
+        }
+        return of(folder, List.copyOf(projects));
+    }
+
+    private static List<Project> mavenProjects(Path folder) {
+        return projectFolders(folder).stream().map(Repository::project).distinct().toList();
+    }
+
+    static Repository of(Path folder, List<Project> projects) {
         if (projects.isEmpty()) {
             throw new Failure(
                     Failure.USAGE_ERROR,
-                    "there is no pom.xml in " + folder + " or the folders below it",
+                    "there is no pom.xml, and no Gradle build with Doudou, in "
+                            + folder
+                            + " or the folders below it",
                     List.of(
                             "To create a project: doudou svc init NAME",
                             "To run a single file: doudou run FILE"));
@@ -51,16 +84,41 @@ public record Repository(Path folder, List<Project> projects, Project whole) {
 
     /** The outermost folders with a {@code pom.xml}, sorted. */
     public static List<Path> projectFolders(Path folder) {
-        return projectFolders(folder, DEPTH_MAX).toList();
+        return outermost(folder, DEPTH_MAX, Repository::hasPom).toList();
     }
 
-    private static Stream<Path> projectFolders(Path folder, int depth) {
-        if (Files.isRegularFile(folder.resolve("pom.xml"))) {
+    /** The outermost folders that Gradle builds, sorted. */
+    public static List<Path> gradleFolders(Path folder) {
+        return outermost(folder, DEPTH_MAX, BuildTool::isBuild)
+                .filter(GradleFolder::isBuild)
+                .toList();
+    }
+
+    /**
+     * The files that configure the builds, also of projects that have appeared since; not all
+     * exist.
+     */
+    public Set<Path> buildFiles() {
+        var files = new HashSet<Path>();
+        projectFolders(folder).forEach(it -> files.add(it.resolve("pom.xml")));
+        gradleFolders(folder)
+                .forEach(it -> GradleFolder.SCRIPTS.forEach(name -> files.add(it.resolve(name))));
+        whole.modules().forEach(module -> files.addAll(module.layout().buildFiles()));
+        return files;
+    }
+
+    private static boolean hasPom(Path folder) {
+        return Files.isRegularFile(folder.resolve("pom.xml"));
+    }
+
+    private static Stream<Path> outermost(Path folder, int depth, Predicate<Path> isProject) {
+        if (isProject.test(folder)) {
             return Stream.of(folder);
         }
         return depth == 0
                 ? Stream.empty()
-                : children(folder).stream().flatMap(child -> projectFolders(child, depth - 1));
+                : children(folder).stream()
+                        .flatMap(child -> outermost(child, depth - 1, isProject));
     }
 
     private static List<Path> children(Path folder) {
@@ -112,19 +170,14 @@ public record Repository(Path folder, List<Project> projects, Project whole) {
         }
         var programs = whole.programsBelow(near);
         if (programs.isEmpty()) {
-            throw new Failure(
-                    "no module below %s sets the property doudou.main, so there is nothing to run"
-                            .formatted(folder));
+            throw Project.nothingToRun(folder);
         }
         return programs;
     }
 
     /** The folder in which a program runs: the same as under {@code svc run}. */
     public Path home(Module program) {
-        var project = projectOf(program);
-        return project.programsBelow(project.root()).size() == 1
-                ? project.root()
-                : project.homeOf(program);
+        return projectOf(program).homeOf(program);
     }
 
     Project projectOf(Module module) {

@@ -19,11 +19,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Brings programs of a repository up to date. Each module is compiled in this process if {@link
- * Build} can do that; one Maven run compiles the others. A module that fails stops only those that
- * depend on it. Thread-safe.
+ * Brings the Maven programs of a repository up to date. Each module is compiled in this process if
+ * {@link Build} can do that; one Maven run compiles the others. A module that fails stops only
+ * those that depend on it. Thread-safe.
  */
-public final class RepositoryBuild {
+public final class RepositoryBuild implements ProgramBuild {
 
     private final Repository repository;
     private final Reactor reactor;
@@ -59,12 +59,7 @@ public final class RepositoryBuild {
         this.terminal = terminal;
     }
 
-    /**
-     * Builds what is outdated of these programs, and prints the errors.
-     *
-     * @param beforeMaven called when only Maven's work is left, so that the programs that are
-     *     {@linkplain #isBuilt built} need not wait for it
-     */
+    @Override
     public synchronized void update(Collection<Module> programs, Runnable beforeMaven) {
         var needed = programs.stream().flatMap(it -> repository.needs(it).stream()).toList();
         var wanted = repository.whole().modules().stream().filter(needed::contains).toList();
@@ -94,7 +89,7 @@ public final class RepositoryBuild {
         }
     }
 
-    /** Makes the next update compile the modules of these files, even if their times are old. */
+    @Override
     public synchronized void changed(Collection<Path> files) {
         for (var module : repository.whole().modules()) {
             var sources = module.folder().resolve("src/main");
@@ -225,7 +220,7 @@ public final class RepositoryBuild {
                 .filter(module -> repository.needs(module).stream().anyMatch(changed::contains));
     }
 
-    /** The errors of a module, and of those that it needs, in their last build. */
+    @Override
     public synchronized List<String> errors(Module module) {
         return repository.needs(module).stream()
                 .flatMap(it -> errors.getOrDefault(it, List.of()).stream())
@@ -233,21 +228,21 @@ public final class RepositoryBuild {
                 .toList();
     }
 
-    /** Whether the classes of a program, and of all that it needs, are those of their sources. */
+    @Override
     public synchronized boolean isBuilt(Module program) {
         return libraries.containsKey(program)
                 && errors(program).isEmpty()
                 && repository.needs(program).stream().allMatch(this::isCurrent);
     }
 
-    /** The folders with the classes of a program and of its modules. */
+    @Override
     public synchronized List<Path> classes(Module program) {
         var classes = new ArrayList<>(List.of(program.classes()));
         runtime(program).stream().filter(ownFolders()::contains).forEach(classes::add);
         return classes;
     }
 
-    /** The other libraries of a program; none while they are not known. */
+    @Override
     public synchronized List<Path> jars(Module program) {
         var own = ownFolders();
         return runtime(program).stream().filter(path -> !own.contains(path)).toList();
@@ -263,17 +258,14 @@ public final class RepositoryBuild {
         return folders;
     }
 
-    /**
-     * Asks Maven for the annotation processors of a program's modules, unless they are known, so
-     * that later builds need no Maven. Does not block a build.
-     */
+    @Override
     public void findProcessors(Module program) {
         for (var module : repository.needs(program)) {
             compilers.resolve(repository.lineage(module), reactor);
         }
     }
 
-    /** Compiles a program and drops the result, because the first compilation is slow. */
+    @Override
     public synchronized void warmUp(Module program) {
         for (var module : repository.needs(program)) {
             if (isBuilt(program) && isPlain(module) && warm.add(module)) {

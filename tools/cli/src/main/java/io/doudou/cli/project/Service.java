@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * Starts the program of a project without packaging it: with the JVM of this process, the compiled
- * classes, and the libraries that Maven resolved. It runs in the project's folder, where {@code
- * .env} is.
+ * classes, and the libraries that the build tool resolved. It runs in the project's folder, where
+ * {@code .env} is.
  *
  * @param module the module with the main method
  * @param libraries its class path
@@ -46,23 +46,20 @@ public record Service(Project project, Module module, Libraries libraries) {
     /** Folders with the project's own classes, which change. */
     public List<Path> ownClasses() {
         return Stream.concat(
-                        Stream.of(module.classes()), libraries.toRun().stream().filter(this::isOwn))
+                        Stream.of(module.classes()),
+                        libraries.toRun().stream().filter(project::isOwn))
                 .toList();
     }
 
     /** Jars of other projects. */
     public List<Path> jars() {
-        return libraries.toRun().stream().filter(path -> !isOwn(path)).toList();
+        return libraries.toRun().stream().filter(path -> !project.isOwn(path)).toList();
     }
 
     /** Whether the program has the library of the gateway. */
     public boolean isGateway() {
         return jars().stream()
                 .anyMatch(jar -> String.valueOf(jar.getFileName()).startsWith("doudou-gateway-"));
-    }
-
-    private boolean isOwn(Path path) {
-        return path.startsWith(project.root());
     }
 
     /** The program that runs the service. */

@@ -1,6 +1,5 @@
 package io.doudou.cli.run;
 
-import io.doudou.cli.project.Repository;
 import io.doudou.option.SettingsFiles;
 
 import java.io.IOException;
@@ -18,31 +17,27 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The sources, resources, POMs and settings of a plan at one moment. */
+/** The sources, resources, build files and settings of a plan at one moment. */
 record FileVersions(Map<Path, Version> versions) {
 
     /** What editors write beside a file while it is open or being saved. */
     private static final Pattern TEMPORARY =
             Pattern.compile("\\.[#_].*|\\.DS_Store|#.*#|.*(?:~|\\.tmp|\\.sw[m-px]|___jb_\\w+___)");
 
-    private static final List<String> SOURCE_FOLDERS = List.of("java", "kotlin", "proto");
-
-    private static final Pattern SOURCE = Pattern.compile(".*\\.(?:java|kt|proto)");
+    private static final Pattern SOURCE = Pattern.compile(".*\\.(?:java|kt|groovy|scala|proto)");
 
     record Version(FileTime modified, long size) {}
 
     /**
-     * @param folder where the command runs, and new projects may appear
+     * @param folder where the command runs
      * @throws UncheckedIOException when a folder is removed while it is read
      */
     static FileVersions read(Path folder, Plan plan) {
         var files = new FileVersions(new HashMap<>());
-        Repository.projectFolders(folder).forEach(it -> files.add(it.resolve("pom.xml")));
+        plan.repository().buildFiles().forEach(files::add);
         for (var module : plan.repository().whole().modules()) {
-            files.add(module.folder().resolve("pom.xml"));
-            below(module.resources()).forEach(files::add);
-            SOURCE_FOLDERS.stream()
-                    .map(module.sources()::resolveSibling)
+            module.layout().resources().forEach(resources -> below(resources).forEach(files::add));
+            module.layout().sources().stream()
                     .flatMap(sources -> below(sources).stream())
                     .filter(file -> SOURCE.matcher(name(file)).matches())
                     .forEach(files::add);

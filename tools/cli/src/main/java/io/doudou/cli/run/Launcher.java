@@ -27,9 +27,13 @@ final class Launcher {
     private static final String AGENT =
             "-agentlib:jdwp=transport=dt_socket,server=y,suspend=n,quiet=y,address=";
 
-    /** A jar in a Maven repository: the folder of the artifact, that of the version, the file. */
+    /**
+     * A jar in a repository: the folder of the artifact, that of the version, Gradle's hash, the
+     * file.
+     */
     private static final Pattern JAR =
-            Pattern.compile("(.*[/\\\\]([^/\\\\]+))[/\\\\]([^/\\\\]+)[/\\\\]\\2-\\3\\.jar");
+            Pattern.compile(
+                    "(.*[/\\\\]([^/\\\\]+))[/\\\\]([^/\\\\]+)[/\\\\](?:\\p{XDigit}+[/\\\\])?\\2-\\3\\.jar");
 
     private final Path folder;
     private final RunOptions options;

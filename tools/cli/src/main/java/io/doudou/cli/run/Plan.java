@@ -26,8 +26,16 @@ record Plan(Repository repository, List<LocalService> services, List<String> not
      * @throws Failure when there is none, or {@code nodes} names an unknown one
      */
     static Plan of(Path folder, Map<String, Integer> nodes) {
-        var repository = Repository.in(folder);
+        return of(Repository.in(folder), nodes);
+    }
+
+    /** As above, for projects that were found already. */
+    static Plan of(Repository repository, Map<String, Integer> nodes) {
         var notes = new ArrayList<String>();
+        for (var module : repository.whole().modules()) {
+            module.whyNoService()
+                    .ifPresent(why -> notes.add(module.name() + " is left out, because " + why));
+        }
         var programs = withoutDuplicates(repository, notes);
         var services = new ArrayList<LocalService>();
         for (var program : programs) {
@@ -104,7 +112,7 @@ record Plan(Repository repository, List<LocalService> services, List<String> not
             return true;
         }
         return repository.needs(service.module()).stream()
-                .anyMatch(module -> file.startsWith(module.folder().resolve("src")));
+                .anyMatch(module -> module.layout().contains(file));
     }
 
     static boolean isSettingsFile(Path file) {

@@ -5,10 +5,10 @@ import io.doudou.cli.live.LiveCommand;
 import io.doudou.cli.project.Compilers;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
-import io.doudou.cli.project.Maven;
+import io.doudou.cli.project.MixedBuild;
 import io.doudou.cli.project.Module;
-import io.doudou.cli.project.Reactor;
-import io.doudou.cli.project.RepositoryBuild;
+import io.doudou.cli.project.ProgramBuild;
+import io.doudou.cli.project.Repository;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.debug.Breakpoints;
@@ -61,7 +61,7 @@ public final class RunningSystem implements AutoCloseable {
 
     private boolean wantsGateway;
     private volatile Plan plan;
-    private volatile RepositoryBuild build;
+    private volatile ProgramBuild build;
 
     /**
      * Finds the services.
@@ -80,7 +80,7 @@ public final class RunningSystem implements AutoCloseable {
         try {
             // Maven names the classes of modules by their real paths.
             this.folder = folder.toRealPath();
-            this.plan = Plan.of(this.folder, options.nodes());
+            this.plan = Plan.of(Repository.in(this.folder, shell, terminal), options.nodes());
             plan.requireServices("--ide", options.ide());
             this.work = Files.createTempDirectory("doudou-run-").toRealPath();
         } catch (IOException broken) {
@@ -90,11 +90,11 @@ public final class RunningSystem implements AutoCloseable {
         this.build = newBuild();
     }
 
-    private RepositoryBuild newBuild() {
-        var reactor = new Reactor(plan.repository(), new Maven(shell), work);
-        return new RepositoryBuild(
+    private ProgramBuild newBuild() {
+        return new MixedBuild(
                 plan.repository(),
-                reactor,
+                shell,
+                work,
                 compilers,
                 terminal,
                 line -> terminal.detail(Printable.withTabs(line)));
@@ -223,15 +223,16 @@ public final class RunningSystem implements AutoCloseable {
             files.addAll(saved);
             try {
                 build.changed(saved);
-                var hasNewPom = files.stream().anyMatch(file -> file.endsWith("pom.xml"));
-                if (hasNewPom) {
+                var buildFiles = plan.repository().buildFiles();
+                var hasNewBuild = files.stream().anyMatch(buildFiles::contains);
+                if (hasNewBuild) {
                     planAgain();
                     watched.follow(plan);
                 }
                 files.stream()
                         .filter(Plan::isSettingsFile)
                         .forEach(it -> settingsChanged(parts, it));
-                update(parts, hasNewPom ? plan.services() : plan.affectedBy(files));
+                update(parts, hasNewBuild ? plan.services() : plan.affectedBy(files));
                 files.clear();
             } catch (Failure failure) {
                 terminal.failure(failure.message());
@@ -253,7 +254,7 @@ public final class RunningSystem implements AutoCloseable {
 
     private void planAgain() {
         var before = plan.services().stream().map(LocalService::name).toList();
-        plan = Plan.of(folder, options.nodes());
+        plan = Plan.of(Repository.in(folder, shell, terminal), options.nodes());
         build = newBuild();
         if (!plan.services().stream().map(LocalService::name).toList().equals(before)) {
             introduce();
@@ -384,7 +385,7 @@ public final class RunningSystem implements AutoCloseable {
         }
     }
 
-    private void warmUp(RepositoryBuild current, Module program) {
+    private void warmUp(ProgramBuild current, Module program) {
         synchronized (compilers) {
             if (!Thread.currentThread().isInterrupted()) {
                 current.warmUp(program);

@@ -1,6 +1,7 @@
 package io.doudou.cli.scaffold;
 
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.GradleFolder;
 import io.doudou.cli.project.Installation;
 import io.doudou.cli.project.Names;
 import io.doudou.cli.shell.Program;
@@ -50,6 +51,7 @@ public record NewProject(
             Path here, Terminal terminal, Shell shell, Function<Names, List<Skeleton.File>> files)
             throws IOException {
         var root = here.resolve(folder).normalize();
+        GradleFolder.refuse(root); // With a pom.xml, all commands would ignore its scripts.
         var all = files.apply(names(here));
         boolean isOfRelease = Installation.addLibraries();
         var missing = isOfRelease ? Skeleton.withInstallHint(all) : all;

@@ -3,6 +3,7 @@ package io.doudou.cli.upgrade;
 import io.doudou.cli.edit.FileText;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.GradleFolder;
 import io.doudou.cli.project.ModuleContract;
 import io.doudou.cli.project.Repository;
 import io.doudou.release.ReleaseNumber;
@@ -46,9 +47,6 @@ public record UpgradePlan(
 
     private static final Pattern CONTRACT_ANNOTATION =
             Pattern.compile("@[\\w.]*\\b(Service|Topic|Table)\\b");
-    private static final List<String> GRADLE_SETTINGS =
-            List.of("settings.gradle", "settings.gradle.kts");
-    private static final List<String> GRADLE_SCRIPTS = List.of("build.gradle", "build.gradle.kts");
 
     /**
      * Plans the upgrade of the project that a folder belongs to.
@@ -123,14 +121,10 @@ public record UpgradePlan(
         if (Files.isRegularFile(folder.resolve("pom.xml"))) {
             return Repository.in(folder).projects().getFirst().root();
         }
-        if (Stream.concat(GRADLE_SCRIPTS.stream(), GRADLE_SETTINGS.stream())
-                .noneMatch(name -> Files.exists(folder.resolve(name)))) {
+        if (!GradleFolder.isBuild(folder)) {
             throw noProject(folder);
         }
-        return Stream.iterate(folder, it -> it != null, Path::getParent)
-                .filter(it -> GRADLE_SETTINGS.stream().map(it::resolve).anyMatch(Files::exists))
-                .findFirst()
-                .orElse(folder);
+        return GradleFolder.root(folder);
     }
 
     private static Failure noProject(Path folder) {

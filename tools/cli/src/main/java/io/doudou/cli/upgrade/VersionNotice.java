@@ -1,6 +1,7 @@
 package io.doudou.cli.upgrade;
 
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.GradleFolder;
 import io.doudou.cli.project.Repository;
 import io.doudou.cli.shell.Terminal;
 
@@ -14,18 +15,30 @@ public final class VersionNotice {
 
     private VersionNotice() {}
 
-    /** Warns for each Maven project in or below a folder. */
+    /** Warns for each project in or below a folder. */
     public static void print(Path folder, String own, Terminal terminal) {
         try {
+            Repository.gradleFolders(folder).stream()
+                    .map(GradleFolder::root)
+                    .distinct()
+                    .forEach(root -> print(root, new GradleFiles(root), own, terminal));
+        } catch (Failure notUnderstood) {
+            // A script may compute the version.
+        }
+        try {
             for (var project : Repository.in(folder).projects()) {
-                for (var version : new MavenFiles(project.root()).versions()) {
-                    if (!version.equals(own)) {
-                        terminal.warning(notice(project.root(), version, own));
-                    }
-                }
+                print(project.root(), new MavenFiles(project.root()), own, terminal);
             }
         } catch (Failure notUnderstood) {
             // The command itself reports a missing or broken POM.
+        }
+    }
+
+    private static void print(Path root, BuildFiles files, String own, Terminal terminal) {
+        for (var version : files.versions()) {
+            if (!version.equals(own)) {
+                terminal.warning(notice(root, version, own));
+            }
         }
     }
 

@@ -1,5 +1,7 @@
 package io.doudou.cli.kube;
 
+import io.doudou.cli.project.Project;
+
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,13 +31,22 @@ public final class ProjectManifests {
     private ProjectManifests() {}
 
     public static List<Manifests.Written> write(Path project, String service, String image) {
-        return new Manifests(project, service, Map.of(), () -> DECLARED).write(image);
+        return new Manifests(project, service, Map.of(), () -> DECLARED)
+                .withDatabase(usesDatabase(project))
+                .write(image);
     }
 
     static List<String> push(Path project, Map<String, String> environment) {
-        var manifests = new Manifests(project, "usersvc", environment, () -> DECLARED);
+        var manifests =
+                new Manifests(project, "usersvc", environment, () -> DECLARED)
+                        .withDatabase(usesDatabase(project));
         var warnings = manifests.check();
         manifests.write("registry.example/usersvc:v1");
         return warnings;
+    }
+
+    private static boolean usesDatabase(Path folder) {
+        return Files.exists(folder.resolve("pom.xml"))
+                && Project.containing(folder).service(folder).usesDatabase();
     }
 }

@@ -1,0 +1,295 @@
+package io.doudou.cli;
+
+import static io.doudou.testkit.Eventually.eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.ModuleContract;
+import io.doudou.cli.shell.Outcome;
+import io.doudou.cli.shell.Program;
+import io.doudou.cli.shell.Shell;
+import io.doudou.contract.Contract;
+import io.doudou.testkit.RequiredTool;
+
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+
+/** The commands in real Gradle builds, which share one daemon. */
+@Tag("system")
+@Timeout(value = 10, unit = TimeUnit.MINUTES)
+class GradleProjectTest {
+
+    /** Empty jars have Doudou's coordinates, and the classes are those of this test. */
+    private static final String CONVENTIONS =
+            """
+            allprojects {
+                apply plugin: 'java'
+                repositories { flatDir { dirs gradle.gradleUserHomeDir } }
+                def libraries = files(new File(gradle.gradleUserHomeDir, 'libraries').readLines())
+                dependencies {
+                    implementation libraries, 'io.doudou:doudou:0.2.0', 'io.doudou:doudou-data:0.2.0'
+                    annotationProcessor libraries, 'io.doudou:doudou-generator:0.2.0'
+                }
+            }
+            """;
+
+    private static final String MAIN =
+            """
+            public class Main {
+                void main(String[] args) throws Exception {
+                    var word = new String(Main.class.getResourceAsStream("/word").readAllBytes());
+                    if (java.util.List.of(args).contains("print")) {
+                        System.out.println(new Order(word));
+                        return;
+                    }
+                    Orders orders = () -> new Order("first " + word);
+                    io.doudou.app.Application.from(args).serve(OrdersRoutes.of(orders)).run();
+                }
+            }
+            """;
+
+    @TempDir private static Path home;
+    private Path shop;
+
+    @BeforeAll
+    static void prepareGradle() throws IOException {
+        Files.write(
+                home.resolve("libraries"),
+                ProjectTests.LIBRARIES.stream()
+                        .map(Path::toString)
+                        .filter(it -> !it.contains("test-classes"))
+                        .toList());
+        for (var name : List.of("doudou", "doudou-data", "doudou-generator")) {
+            new JarOutputStream(
+                            Files.newOutputStream(home.resolve(name + "-0.2.0.jar")),
+                            new Manifest())
+                    .close();
+        }
+        Files.writeString(
+                home.resolve("gradle.properties"),
+                """
+                org.gradle.jvmargs=-XX:TieredStopAtLevel=1 -XX:+UseSerialGC
+                org.gradle.daemon.idletimeout=120000
+                org.gradle.parallel=true
+                org.gradle.caching=true
+                org.gradle.configuration-cache=true
+                """);
+        Files.writeString(
+                home.resolve("gradlew"),
+                "JAVA_HOME=%s GRADLE_USER_HOME=%s exec %s --offline \"$@\""
+                        .formatted(
+                                Program.quoted(System.getProperty("java.home")),
+                                Program.quoted(home.toString()),
+                                Program.quoted(RequiredTool.conda("gradle").require().toString())));
+    }
+
+    /** The log of a daemon has its process id in its name. */
+    @AfterAll
+    static void stopDaemons() throws Exception {
+        var daemons =
+                FileTree.files(home.resolve("daemon")).stream()
+                        .map(file -> file.getFileName().toString())
+                        .filter(name -> name.matches("daemon-\\d+\\.out\\.log"))
+                        .flatMap(
+                                name ->
+                                        ProcessHandle.of(Long.parseLong(name.replaceAll("\\D", "")))
+                                                .stream())
+                        .toList();
+        run(home, "sh", "gradlew", "--stop");
+        for (var daemon : daemons) {
+            // In a container without an init process, it remains as a zombie, which has no command.
+            eventually(Duration.ofMinutes(1), () -> daemon.info().command().isEmpty());
+        }
+    }
+
+    @BeforeEach
+    void create(@TempDir Path temporary) throws IOException {
+        shop = temporary.toRealPath().resolve("my shop");
+        write("gradlew", Files.readString(home.resolve("gradlew")));
+        write("conventions.gradle", CONVENTIONS);
+    }
+
+    @Test
+    void servicesRunAndReloadBesideSpringBootAndMaven() throws Exception {
+        writeSeveralProjects();
+        var folder = shop.getParent();
+        CommandRun.succeeding(folder, "svc", "init", "user-service");
+        ProjectShell.listLibraries(folder.resolve("user-service"));
+        try (var run = new RunningFolder(folder)) {
+            run.awaitResponse("orders", "/order", "first tea");
+            assertThat(run.output())
+                    .contains(
+                            "running orders, user-service",
+                            "shop-legacy is left out, because it is a Spring Boot program",
+                            "shop-api: the compiler lacks -Adoudou.defaults",
+                            "uses Doudou 0.2.0")
+                    .doesNotContain("shop-orders: the compiler lacks");
+            run.address("user-service");
+
+            write("orders/code/shop/Main.java", "package shop; broken");
+            run.awaitLine("orders does not compile; its previous code stays live");
+            assertThat(run.output())
+                    .containsOnlyOnce("orders/code/shop/Main.java:1: error")
+                    .doesNotContain("* Try");
+            assertThat(run.get("orders", "/order")).contains("first tea");
+
+            write("orders/code/shop/Main.java", "package shop; " + MAIN.replace("first", "second"));
+            run.awaitResponse("orders", "/order", "second tea");
+
+            writeJava("api", "Order", "public record Order(String title) {}");
+            run.awaitResponse("orders", "/order", "title");
+
+            write("gradle.properties", "word=coffee");
+            run.awaitResponse("orders", "/order", "second coffee");
+            run.stop();
+        }
+    }
+
+    @Test
+    void aPackedServiceRunsAndItsContractIsGuarded() throws IOException {
+        writeSeveralProjects();
+        write("api/" + ModuleContract.PATH, Contract.EMPTY.text());
+
+        assertThat(CommandRun.succeeding(shop, "svc", "pack"))
+                .contains(
+                        "wrote api/" + ModuleContract.PATH,
+                        "orders/build/doudou/orders/bin/orders");
+        assertThat(
+                        run(
+                                shop,
+                                shop.resolve("orders/build/doudou/orders/bin/orders").toString(),
+                                "print"))
+                .contains("Order[item=tea]");
+        assertThat(refusal(shop.resolve("legacy"), "svc", "pack"))
+                .contains("shop-legacy is not a service");
+
+        writeJava("api", "Order", "public record Order(String title) {}");
+
+        assertThat(refusal(shop, "svc", "pack"))
+                .contains("these changes break the contract", "Order.item");
+        assertThat(CommandRun.succeeding(shop, "run", "--check"))
+                .contains("Order.item was renamed");
+        assertThat(run(shop, "sh", "gradlew", "--no-configuration-cache", ":api:jar"))
+                .contains("error: Order.item was renamed");
+    }
+
+    @Test
+    void aSingleProjectInKotlinGetsItsTablesAndIsPushed() throws IOException {
+        write(
+                "build.gradle.kts",
+                """
+                apply(from = "conventions.gradle")
+                extra["doudou.main"] = "shop.Main"
+                """);
+        writeJava(".", "Main", "class Main { void main() {} }");
+        writeJava(
+                ".",
+                "Book",
+                "import jakarta.persistence.*; @Table(name = \"book\") public record Book(@Id int"
+                        + " id, String title) {}");
+
+        assertThat(CommandRun.succeeding(shop, "ddl")).containsIgnoringCase("create table");
+        assertThat(push()).contains("created");
+        assertThat(
+                        FileTree.files(shop).stream()
+                                .filter(it -> it.toString().endsWith("deployment.yaml")))
+                .singleElement()
+                .satisfies(file -> assertThat(file).content().contains("GDD_DB_URL"));
+        assertThat(shop.resolve("target")).doesNotExist();
+    }
+
+    /** Pushes with a stand-in for {@code doudou-image}, which knows no build tool. */
+    private String push() {
+        var shell =
+                new ProjectShell() {
+                    @Override
+                    public Outcome run(Program program) {
+                        return program.command().contains("image-program")
+                                ? new Outcome(0, List.of("digest sha256:" + "0".repeat(64)))
+                                : super.run(program);
+                    }
+                };
+        System.setProperty("doudou.image", "image-program");
+        try {
+            return CommandRun.of(shell, shop, "svc", "push", "-r", "localhost:5000").output();
+        } finally {
+            System.clearProperty("doudou.image");
+        }
+    }
+
+    private void writeSeveralProjects() throws IOException {
+        write("settings.gradle", "rootProject.name = 'shop'; include 'api', 'orders', 'legacy'");
+        write("build.gradle", "apply from: 'conventions.gradle'");
+        write("gradle.properties", "word=tea");
+        writeJava("api", "Order", "public record Order(String item) {}");
+        writeJava(
+                "api",
+                "Orders",
+                "@io.doudou.service.Service public interface Orders { Order getOrder(); }");
+        write(
+                "orders/build.gradle",
+                """
+                plugins { id 'application' }
+                application.mainClass = 'shop.Main'
+                dependencies { implementation project(':api') }
+                sourceSets.main.java.srcDirs = ['code']
+                compileJava.options.compilerArgs << '-Adoudou.defaults=0.2.0'
+                processResources { inputs.property('word', word); expand(word: word) }
+                """);
+        write("orders/code/shop/Main.java", "package shop; " + MAIN);
+        write("orders/src/main/resources/word", "$word");
+        // One of Gradle's plugins under the id of Spring Boot's, so that nothing is downloaded.
+        write(
+                "legacy/plugin/META-INF/gradle-plugins/org.springframework.boot.properties",
+                "implementation-class=org.gradle.api.plugins.ApplicationPlugin");
+        write(
+                "legacy/build.gradle",
+                """
+                buildscript { dependencies { classpath files('plugin') } }
+                apply plugin: 'org.springframework.boot'
+                application.mainClass = 'shop.Legacy'
+                dependencies { implementation project(':api'), 'org.example:missing:1' }
+                """);
+        writeJava("legacy", "Legacy", "does not compile");
+    }
+
+    private void writeJava(String project, String name, String source) throws IOException {
+        write(project + "/src/main/java/shop/" + name + ".java", "package shop; " + source);
+    }
+
+    /** Atomically, so that no half file is built. */
+    private void write(String path, String text) throws IOException {
+        var file = shop.resolve(path).normalize();
+        var draft = shop.resolve("draft");
+        Files.createDirectories(file.getParent());
+        Files.move(Files.writeString(draft, text), file, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private static String refusal(Path folder, String... arguments) {
+        var run = CommandRun.of(Shell.system(), folder, arguments);
+        assertThat(run.status()).as(run.output()).isOne();
+        return run.output();
+    }
+
+    private static String run(Path folder, String... command) {
+        var program =
+                Program.in(folder, command).with("JAVA_HOME", System.getProperty("java.home"));
+        return String.join("\n", Shell.system().run(program).lines());
+    }
+}
