@@ -103,7 +103,7 @@ class RunDebugTest {
                     app.subscribe("asked", event -> {
                         step(Integer.parseInt(new String(event.message().body())));
                         Thread.sleep(1); // Throws after an interrupt.
-                    }, SubscriptionOptions.defaults());
+                    }, SubscriptionOptions.defaults().timeLimit(Duration.ofSeconds(1)));
                     var colour = app.settings().text("COLOUR").orElseThrow();
                     Shelves shelves = id -> database.transaction(Transaction.PLAIN.within(Duration.ofSeconds(1)), () -> {
                         app.broker().publish("asked", Message.of("" + id));
@@ -152,6 +152,9 @@ class RunDebugTest {
                 // Gossip would declare it dead after about five seconds.
                 stock.stopIn(STOCK, "step", SUSPEND_ALL);
                 pause(run, stock, Duration.ofSeconds(7));
+                assertThat(folder.resolve("ide.log"))
+                        .content()
+                        .doesNotContainIgnoringCase("interrupt");
             }
 
             assertStaysOut(java(classes(), false, "-Dask=true", "stock.service.OwnTest"));
