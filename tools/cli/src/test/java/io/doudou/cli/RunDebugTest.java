@@ -99,10 +99,10 @@ class RunDebugTest {
                     }
                     var database = app.use(Database.of(app.settings()));
                     app.use(io.doudou.data.lease.JobLeases.in(database));
-                    app.job(Job.of("endless", Schedule.every(Duration.ofSeconds(1)), () -> Thread.sleep(900_000)).onOneNode());
+                    app.job(Job.of("endless", Schedule.every(Duration.ofSeconds(1)), () -> new java.util.concurrent.CountDownLatch(1).await()).onOneNode());
                     app.subscribe("asked", event -> {
                         step(Integer.parseInt(new String(event.message().body())));
-                        Thread.sleep(1); // Throws after an interrupt.
+                        IO.println(Thread.interrupted() ? "interrupted" : "received");
                     }, SubscriptionOptions.defaults().timeLimit(Duration.ofSeconds(1)));
                     var colour = app.settings().text("COLOUR").orElseThrow();
                     Shelves shelves = id -> database.transaction(Transaction.PLAIN.within(Duration.ofSeconds(1)), () -> {
