@@ -36,16 +36,7 @@ module io.doudou.core {
             io.doudou.generator,
             io.doudou.management;
     exports io.doudou.debug to
-            io.doudou.app,
-            io.doudou.data,
-            io.doudou.gateway,
-            io.doudou.gossip,
-            io.doudou.http.broker,
-            io.doudou.http.client,
-            io.doudou.http.server,
-            io.doudou.jobs,
-            io.doudou.mcp,
-            io.doudou.websocket;
+            io.doudou.app;
     exports io.doudou.fault;
     exports io.doudou.figure;
     exports io.doudou.health;
@@ -77,6 +68,7 @@ module io.doudou.core {
     exports io.doudou.task;
     exports io.doudou.time;
     exports io.doudou.time.pace to
+            io.doudou.app,
             io.doudou.consul,
             io.doudou.data,
             io.doudou.gateway,
@@ -85,10 +77,13 @@ module io.doudou.core {
             io.doudou.http.broker,
             io.doudou.http.client,
             io.doudou.http.server,
+            io.doudou.jobs,
             io.doudou.kafka,
+            io.doudou.mcp,
             io.doudou.rabbitmq,
             io.doudou.redis,
-            io.doudou.security;
+            io.doudou.security,
+            io.doudou.websocket;
     exports io.doudou.transport;
     exports io.doudou.transport.relay to
             io.doudou.nats,

@@ -1,8 +1,8 @@
 package io.doudou.app;
 
-import io.doudou.debug.Breakpoints;
 import io.doudou.debug.IdeSettings;
 import io.doudou.option.Settings;
+import io.doudou.time.pace.Breakpoints;
 
 import java.io.IOException;
 import java.net.URISyntaxException;

@@ -7,11 +7,11 @@ import io.doudou.broker.DirectDelivery.Retry;
 import io.doudou.broker.DirectDelivery.Verdict;
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
-import io.doudou.debug.Breakpoints;
 import io.doudou.option.Durations;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

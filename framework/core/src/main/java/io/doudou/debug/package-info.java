@@ -1,4 +1,4 @@
-/** What {@code doudou run} and its services agree on, so that a debugger can stop them. */
+/** How {@code doudou run} passes its settings to a service that an IDE starts. */
 @NullMarked
 package io.doudou.debug;
 

@@ -1,6 +1,5 @@
 package io.doudou.gossip;
 
-import io.doudou.debug.Breakpoints;
 import io.doudou.gossip.GossipOptions.DialectChoice;
 import io.doudou.gossip.GossipOptions.Family;
 import io.doudou.gossip.wire.Address;
@@ -15,6 +14,7 @@ import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.plugin.MachineName;
 import io.doudou.plugin.OwnAddress;
+import io.doudou.time.pace.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.call.Caller;
 import io.doudou.codec.tree.Json;
-import io.doudou.debug.Breakpoints;
 import io.doudou.fault.Fault;
 import io.doudou.http.Access;
 import io.doudou.http.AccessOptions;
@@ -27,6 +26,7 @@ import io.doudou.protocol.Incoming;
 import io.doudou.protocol.Outcome;
 import io.doudou.protocol.Protocol;
 import io.doudou.protocol.Reply;
+import io.doudou.time.pace.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.doudou.websocket;
 
-import io.doudou.debug.Breakpoints;
 import io.doudou.fault.Fault;
 import io.doudou.protocol.Head;
 import io.doudou.protocol.Incoming;
@@ -8,6 +7,7 @@ import io.doudou.protocol.Procedure;
 import io.doudou.protocol.Protocol;
 import io.doudou.protocol.Reply;
 import io.doudou.protocol.Served;
+import io.doudou.time.pace.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

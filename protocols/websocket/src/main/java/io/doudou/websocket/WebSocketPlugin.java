@@ -1,6 +1,5 @@
 package io.doudou.websocket;
 
-import io.doudou.debug.Breakpoints;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.plugin.ProtocolPlugin;
@@ -8,6 +7,7 @@ import io.doudou.protocol.Protocol;
 import io.doudou.protocol.Remote;
 import io.doudou.protocol.Served;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Breakpoints;
 
 import java.time.Duration;
 import java.util.List;

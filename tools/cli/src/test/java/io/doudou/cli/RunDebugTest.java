@@ -140,7 +140,8 @@ class RunDebugTest {
                         "--http-request-timeout=1s",
                         "--client-timeout=1s",
                         "--client-attempt-timeout=1s",
-                        "--idle-timeout=1s")) {
+                        "--idle-timeout=1s",
+                        "--mem-profile=loopback")) {
             try (var stock = startInIde(run);
                     var shop = new Debugger(run.debugger("shop"))) {
                 assertThat(run.debugger("shop")).startsWith("127.0.0.1:");
@@ -149,9 +150,9 @@ class RunDebugTest {
 
                 shop.stopIn(SHOP, "step", SUSPEND_EVENT_THREAD);
                 pause(run, shop, Duration.ofSeconds(2));
-                // Gossip would declare it dead after about five seconds.
+                // Long enough for gossip to declare it dead.
                 stock.stopIn(STOCK, "step", SUSPEND_ALL);
-                pause(run, stock, Duration.ofSeconds(7));
+                pause(run, stock, Duration.ofSeconds(10));
                 assertThat(folder.resolve("ide.log"))
                         .content()
                         .doesNotContainIgnoringCase("interrupt");

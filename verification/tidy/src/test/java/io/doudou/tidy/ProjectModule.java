@@ -36,6 +36,7 @@ record ProjectModule(
                             "call",
                             "codec",
                             "contract",
+                            "debug",
                             "fault",
                             "figure",
                             "health",

@@ -1,4 +1,4 @@
-/** How often something may happen: back-off and rate limits. */
+/** When something may happen: back-off, rate limits, and time limits under a debugger. */
 @NullMarked
 package io.doudou.time.pace;
 

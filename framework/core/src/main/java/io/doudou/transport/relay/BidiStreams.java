@@ -1,13 +1,13 @@
 package io.doudou.transport.relay;
 
 import io.doudou.broker.MessageBudget;
-import io.doudou.debug.Breakpoints;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.option.Durations;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Breakpoints;
 import io.doudou.transport.Said;
 
 import java.time.Duration;

@@ -1,7 +1,6 @@
 package io.doudou.gateway.forward;
 
 import io.doudou.call.HeaderList;
-import io.doudou.debug.Breakpoints;
 import io.doudou.fault.Fault;
 import io.doudou.gateway.port.GatewayFeature;
 import io.doudou.http.HttpOptions;
@@ -15,6 +14,7 @@ import io.doudou.http.text.CorsOrigins;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.protocol.Head;
 import io.doudou.registry.Registry;
+import io.doudou.time.pace.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,10 @@
 package io.doudou.gateway.routing;
 
-import io.doudou.debug.Breakpoints;
 import io.doudou.http.AccessOptions;
 import io.doudou.http.Route;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
+import io.doudou.time.pace.Breakpoints;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

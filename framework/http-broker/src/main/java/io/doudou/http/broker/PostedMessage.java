@@ -2,7 +2,6 @@ package io.doudou.http.broker;
 
 import io.doudou.broker.Message;
 import io.doudou.call.CallScope;
-import io.doudou.debug.Breakpoints;
 import io.doudou.http.FieldList;
 import io.doudou.http.Outgoing;
 import io.doudou.http.client.Clients;
@@ -13,6 +12,7 @@ import io.doudou.http.topic.Form;
 import io.doudou.http.topic.Subscriber;
 import io.doudou.option.Durations;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Breakpoints;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -2,7 +2,6 @@ package io.doudou.http.client;
 
 import io.doudou.codec.Codec;
 import io.doudou.codec.Codecs;
-import io.doudou.debug.Breakpoints;
 import io.doudou.http.ClientOptions;
 import io.doudou.http.loop.Engine;
 import io.doudou.http.retry.Breaker;
@@ -27,6 +26,7 @@ import io.doudou.selector.Selector;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Breakpoints;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -1,6 +1,5 @@
 package io.doudou.http.client;
 
-import io.doudou.debug.Breakpoints;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Malformed;
@@ -15,6 +14,7 @@ import io.doudou.http.socket.TimeLimit;
 import io.doudou.http.text.Overload;
 import io.doudou.option.Durations;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Breakpoints;
 
 import java.time.Duration;
 

@@ -2,7 +2,6 @@ package io.doudou.http.client;
 
 import io.doudou.call.CallScope;
 import io.doudou.codec.JsonCodec;
-import io.doudou.debug.Breakpoints;
 import io.doudou.http.Call;
 import io.doudou.http.ClientOptions;
 import io.doudou.http.ErrorForm;
@@ -21,6 +20,7 @@ import io.doudou.service.Download;
 import io.doudou.service.Reply;
 import io.doudou.stream.Source;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.doudou.http.socket;
 
-import io.doudou.debug.Breakpoints;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unreachable;
@@ -8,6 +7,7 @@ import io.doudou.http.Outgoing;
 import io.doudou.http.loop.SwitchedConnection;
 import io.doudou.registry.Sighting;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,12 +1,12 @@
 package io.doudou.http.overload;
 
-import io.doudou.debug.Breakpoints;
 import io.doudou.figure.Metric;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
 import io.doudou.http.Route;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.doudou.http.server;
 
-import io.doudou.debug.Breakpoints;
 import io.doudou.http.Filter;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
@@ -25,6 +24,7 @@ import io.doudou.http.memory.MemoryBudget;
 import io.doudou.http.text.AddressRanges;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Breakpoints;
 import io.netty.util.internal.PlatformDependent;
 
 import java.time.Duration;

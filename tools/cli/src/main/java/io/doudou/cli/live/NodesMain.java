@@ -1,6 +1,6 @@
 package io.doudou.cli.live;
 
-import io.doudou.debug.Breakpoints;
+import io.doudou.time.pace.Breakpoints;
 
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.doudou.debug;
+package io.doudou.time.pace;
 
 import java.time.Duration;
 
