@@ -225,13 +225,13 @@ class RunDebugTest {
     }
 
     /** One request waits at the breakpoint, and another arrives at the end of the pause. */
-    private static void pause(RunningFolder run, Debugger debugger, Duration time)
-            throws Exception {
+    private void pause(RunningFolder run, Debugger debugger, Duration time) throws Exception {
         var stopped = order(run, 7);
         assertThat(debugger.awaitStop("id")).isEqualTo("7");
         assertThatThrownBy(
                         () -> stopped.get(time.toSeconds(), TimeUnit.SECONDS), "%s", run.output())
                 .isInstanceOf(TimeoutException.class);
+        assertThat(members(run)).contains("stock.").doesNotContainIgnoringCase("dead");
         var late = order(run, 8);
         try {
             late.get(300, TimeUnit.MILLISECONDS);
@@ -243,6 +243,11 @@ class RunDebugTest {
 
         assertThat(stopped.get()).as(run::output).startsWith("200").contains("green 7");
         assertThat(late.get()).as(run::output).startsWith("200").contains("green 8");
+    }
+
+    private String members(RunningFolder run) {
+        var printed = run.output().replaceFirst("(?s).*doudou (cluster members [^\\n]*).*", "$1");
+        return CommandRun.succeeding(folder, printed.split(" ", -1));
     }
 
     private static Future<String> order(RunningFolder run, int id) {
