@@ -42,6 +42,11 @@ record CommandContext(
         return home.startsWith(folder) ? in(home) : this;
     }
 
+    /** A file of a service: relative to its folder, or to the current one if that is above it. */
+    Path shown(Path home, Path file) {
+        return (home.startsWith(folder) ? folder : home).relativize(file);
+    }
+
     /** Maven or Gradle, for the current folder. */
     BuildTool buildTool() {
         return BuildTool.of(folder, shell, terminal, Version.number());

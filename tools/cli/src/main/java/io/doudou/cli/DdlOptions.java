@@ -47,8 +47,14 @@ final class DdlOptions {
      * @throws Failure also when no record has a table
      */
     ProjectTables tables(CommandContext context) {
+        return tables(context, project(context));
+    }
+
+    /** As above, for the {@link #project} that was read already. */
+    ProjectTables tables(CommandContext context, Project project) {
         return read(
                 context,
+                project,
                 (_, _, tables) -> {
                     tables.requireRecords();
                     return tables;
@@ -66,7 +72,14 @@ final class DdlOptions {
 
     /** Compiles the current project and passes it to {@code reader}. */
     <T> T read(CommandContext context, ProjectReader<T> reader) {
-        var project = context.buildTool().project().serviceOrAll(context.folder());
+        return read(context, project(context), reader);
+    }
+
+    static Project project(CommandContext context) {
+        return context.buildTool().project().serviceOrAll(context.folder());
+    }
+
+    private <T> T read(CommandContext context, Project project, ProjectReader<T> reader) {
         var code = new ProjectCode(context, project);
         var settings = settings(context.downTo(project.home()));
         var libraries = code.runtimeLibraries();

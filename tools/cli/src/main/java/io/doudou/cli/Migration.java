@@ -65,8 +65,8 @@ final class Migration implements Callable<Integer> {
         }
         var words = words();
         var terms = options.plannerTerms();
-        var tables = options.tables(context);
-        var project = context.buildTool().project().serviceOrAll(context.folder());
+        var project = DdlOptions.project(context);
+        var tables = options.tables(context, project);
         warnOfJavaMigrations(project);
         var migrations =
                 new MigrationFolder(project.mainModule().resources(), context.environment());

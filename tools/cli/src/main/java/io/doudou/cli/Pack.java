@@ -81,10 +81,6 @@ final class Pack implements Callable<Integer> {
     }
 
     private void show(Path home, Path file) {
-        context.terminal()
-                .line(
-                        "  "
-                                + (home.startsWith(context.folder()) ? context.folder() : home)
-                                        .relativize(file));
+        context.terminal().line("  " + context.shown(home, file));
     }
 }

@@ -123,7 +123,7 @@ final class Push implements Callable<Integer> {
         // With the digest, a tag that is pushed again changes the files, and so is rolled out.
         for (var file : manifests.write(image + "@" + digest)) {
             var change = file.change().toString().toLowerCase(Locale.ROOT);
-            context.terminal().line("  " + change + " " + home.relativize(file.file()));
+            context.terminal().line("  " + change + " " + context.shown(home, file.file()));
         }
         return 0;
     }

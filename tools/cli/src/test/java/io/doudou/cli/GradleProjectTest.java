@@ -138,6 +138,7 @@ class GradleProjectTest {
                             "running orders, user-service",
                             "shop-legacy is left out, because it is a Spring Boot program",
                             "shop-api: the compiler lacks -Adoudou.defaults",
+                            "does not apply applicationDefaultJvmArgs",
                             "uses Doudou 0.2.0")
                     .doesNotContain("shop-orders: the compiler lacks");
             run.address("user-service");
@@ -205,6 +206,7 @@ class GradleProjectTest {
                         + " id, String title) {}");
 
         assertThat(CommandRun.succeeding(shop, "ddl")).containsIgnoringCase("create table");
+        write(ModuleContract.PATH, Contract.EMPTY.text());
         assertThat(push()).contains("created");
         assertThat(
                         FileTree.files(shop).stream()
@@ -212,6 +214,21 @@ class GradleProjectTest {
                 .singleElement()
                 .satisfies(file -> assertThat(file).content().contains("GDD_DB_URL"));
         assertThat(shop.resolve("target")).doesNotExist();
+        assertThat(deploy()).contains("it is unknown whether this deployment breaks", "no tunnel");
+    }
+
+    /** Deploys to a cluster whose pod cannot be asked for its contracts. */
+    private String deploy() throws IOException {
+        var kubectl =
+                new FakeKubectl(shop.resolveSibling("bin"))
+                        .stub("config view", "{\"current-context\": \"shop\"}")
+                        .stub("annotate --local", "{\"kind\": \"Deployment\"},")
+                        .stub("get pods", "{\"items\": [{\"metadata\": {\"name\": \"shop-0\"}}]}")
+                        .stub("get configmap", "{}")
+                        .stub("get secret", "{}")
+                        .stubFailure("port-forward", 1, "no tunnel")
+                        .stubFailure("get -f", 1, "the deployment has begun");
+        return CommandRun.of(kubectl.shell(), shop, "svc", "deploy").output();
     }
 
     /** Pushes with a stand-in for {@code doudou-image}, which knows no build tool. */
@@ -247,6 +264,7 @@ class GradleProjectTest {
                 """
                 plugins { id 'application' }
                 application.mainClass = 'shop.Main'
+                application.applicationDefaultJvmArgs = ['-Xmx1g']
                 dependencies { implementation project(':api') }
                 sourceSets.main.java.srcDirs = ['code']
                 compileJava.options.compilerArgs << '-Adoudou.defaults=0.2.0'

@@ -124,13 +124,29 @@ public record Project(Path root, List<Module> modules, Path home) {
         return programs.getFirst();
     }
 
-    static Failure nothingToRun(Path folder) {
+    Failure nothingToRun(Path folder) {
+        var details = new ArrayList<>(leftOut());
+        if (modules.stream().allMatch(GradleModule::isOfGradle)) {
+            details.add(
+                    "A project with io.doudou:doudou may set the mainClass of the plugin"
+                            + " application instead.");
+        }
         return new Failure(
                 "no module below %s sets the property doudou.main, so there is nothing to run"
                         .formatted(folder),
-                List.of(
-                        "With Gradle, a project with io.doudou:doudou may set the mainClass of the"
-                                + " plugin application instead."));
+                details);
+    }
+
+    /** One sentence for each program that is not a service. */
+    public List<String> leftOut() {
+        return modules.stream()
+                .flatMap(
+                        it ->
+                                it
+                                        .whyNoService()
+                                        .map(why -> it.name() + " is left out, because " + why)
+                                        .stream())
+                .toList();
     }
 
     /**
@@ -181,7 +197,7 @@ public record Project(Path root, List<Module> modules, Path home) {
         while (!near.equals(root) && programsBelow(near).isEmpty()) {
             near = Optional.ofNullable(near.getParent()).orElse(root);
         }
-        var program = new Project(root, programsBelow(near), near).program();
+        var program = new Project(root, modules, near).program();
         var needed = withDependencies(program);
         if (program.layout().isStandalone()) {
             refuseUnrelated(folder, needed);

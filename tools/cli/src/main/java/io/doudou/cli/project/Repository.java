@@ -170,7 +170,7 @@ public record Repository(Path folder, List<Project> projects, Project whole) {
         }
         var programs = whole.programsBelow(near);
         if (programs.isEmpty()) {
-            throw Project.nothingToRun(folder);
+            throw whole.nothingToRun(folder);
         }
         return programs;
     }

@@ -20,7 +20,7 @@ import java.util.Map;
 record Plan(Repository repository, List<LocalService> services, List<String> notes) {
 
     /**
-     * Finds the services of a folder.
+     * Finds the services of a folder's Maven projects.
      *
      * @param nodes the number of nodes by the name of a service
      * @throws Failure when there is none, or {@code nodes} names an unknown one
@@ -31,11 +31,7 @@ record Plan(Repository repository, List<LocalService> services, List<String> not
 
     /** As above, for projects that were found already. */
     static Plan of(Repository repository, Map<String, Integer> nodes) {
-        var notes = new ArrayList<String>();
-        for (var module : repository.whole().modules()) {
-            module.whyNoService()
-                    .ifPresent(why -> notes.add(module.name() + " is left out, because " + why));
-        }
+        var notes = new ArrayList<>(repository.whole().leftOut());
         var programs = withoutDuplicates(repository, notes);
         var services = new ArrayList<LocalService>();
         for (var program : programs) {
