@@ -21,7 +21,7 @@ record JooqTransactions(Database database) implements TransactionProvider {
                         ? provider.session()
                         : database.sessions().get();
         if (session == null) {
-            var outermost = PooledTransaction.begin(database, terms(context.properties()));
+            var outermost = PooledTransaction.begin(database, terms(context));
             session = outermost.session();
             database.sessions().enter(session);
             context.transaction(
@@ -29,7 +29,7 @@ record JooqTransactions(Database database) implements TransactionProvider {
                             leaving(session, outermost::commit),
                             leaving(session, outermost::rollBack)));
         } else {
-            var nested = session.nest(terms(context.properties()));
+            var nested = session.nest(terms(context));
             context.transaction(new Ends(nested::commit, nested::rollBack));
         }
         // jOOQ made this copy for the transaction, and other threads may use it.
@@ -43,7 +43,14 @@ record JooqTransactions(Database database) implements TransactionProvider {
         };
     }
 
-    private static Transaction terms(Set<TransactionProperty> properties) {
+    static Transaction terms(TransactionContext context) {
+        Set<TransactionProperty> properties;
+        try {
+            properties = context.properties();
+        } catch (NoSuchMethodError olderJooq) {
+            // Spring Boot's BOM selects jOOQ 3.19, whose transactions have no properties.
+            return Transaction.PLAIN;
+        }
         var terms =
                 properties.contains(org.jooq.Readonly.READONLY)
                         ? Transaction.PLAIN.readOnly()

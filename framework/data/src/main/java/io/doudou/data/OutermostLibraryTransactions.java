@@ -94,7 +94,12 @@ final class OutermostLibraryTransactions implements LibraryTransactions {
 
     @Override
     public void commit() throws SQLException {
-        end(jdbc::commit);
+        var session = session();
+        if (isOfSpring && session != null && session.actions() > 0) {
+            end(() -> database.spring().hidingTransaction(jdbc::commit));
+        } else {
+            end(jdbc::commit);
+        }
     }
 
     @Override

@@ -2,17 +2,22 @@ package io.doudou.data;
 
 import com.zaxxer.hikari.HikariDataSource;
 
+import jakarta.persistence.EntityManagerFactory;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Method;
 import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
 /**
- * Reads the state of Spring's transactions that JDBC does not show. The program brings Spring, so
- * it is reached by reflection. Thread-safe.
+ * The state of Spring's transactions that JDBC does not show. The program brings Spring, so it is
+ * reached by reflection. Thread-safe.
  */
 final class SpringTransactions {
 
@@ -23,11 +28,20 @@ final class SpringTransactions {
     private final @Nullable Method isActive = method("isActualTransactionActive");
     private final @Nullable Method isInScope = method("isSynchronizationActive");
     private final @Nullable Method resources = method("getResourceMap");
+    private final @Nullable Method bind = method("bindResource");
+    private final @Nullable Method unbind = method("unbindResource");
+    private final @Nullable Method setActive = method("setActualTransactionActive");
+    private final @Nullable Method openScope = method("initSynchronization");
+    private final @Nullable Method closeScope = method("clearSynchronization");
+    private final @Nullable Method listeners = method("getSynchronizations");
+    private final @Nullable Method addListener = method("registerSynchronization");
 
     private final DataSource shared;
     private final @Nullable DataSource taken;
     private final String location;
     private final CallSiteWarnings warnings;
+
+    private volatile boolean hasWarnedOfOpenSession;
 
     SpringTransactions(
             DataSource shared,
@@ -42,9 +56,13 @@ final class SpringTransactions {
 
     private static @Nullable Method method(String name) {
         try {
-            return Class.forName(
-                            "org.springframework.transaction.support.TransactionSynchronizationManager")
-                    .getMethod(name);
+            var type =
+                    Class.forName(
+                            "org.springframework.transaction.support.TransactionSynchronizationManager");
+            return Stream.of(type.getMethods())
+                    .filter(each -> each.getName().equals(name))
+                    .findFirst()
+                    .orElse(null);
         } catch (ReflectiveOperationException | LinkageError absent) {
             return null;
         }
@@ -65,9 +83,53 @@ final class SpringTransactions {
 
     /** Reports a transaction of Spring on this database that its statements cannot join. */
     void requireShared() {
-        if (isTrue(isActive) && call(resources) instanceof Map<?, ?> bound) {
-            bound.keySet().forEach(this::check);
+        if (!(call(resources) instanceof Map<?, ?> bound) || bound.isEmpty()) {
+            return;
         }
+        if (isTrue(isActive)) {
+            bound.keySet().forEach(this::check);
+        } else if (!hasWarnedOfOpenSession
+                && !bound.containsKey(shared)
+                && !isTrue(isInScope)
+                && bound.keySet().stream().anyMatch(this::isSharedJpa)) {
+            hasWarnedOfOpenSession = true;
+            warnings.warn(
+                    "Spring keeps JPA's connection until the end of the request, and a DAO outside"
+                        + " a transaction takes a second one, so concurrent requests can exhaust"
+                        + " the pool: set spring.jpa.open-in-view=false");
+        }
+    }
+
+    /**
+     * Runs work while Spring does not see its current transaction. Otherwise a transactional method
+     * that an afterCommit action calls would join the committed one, and JPA would drop its writes.
+     */
+    void hidingTransaction(Database.Action<SQLException> work) throws SQLException {
+        if (!isTrue(isInScope)
+                || !(call(listeners) instanceof List<?> registered)
+                || !(call(resources) instanceof Map<?, ?> bound)) {
+            work.run();
+            return;
+        }
+        var hidden = new HashMap<Object, Object>(bound);
+        hidden.keySet().removeIf(key -> !key.equals(shared) && !isSharedJpa(key));
+        hidden.keySet().forEach(key -> call(unbind, key));
+        call(closeScope);
+        call(setActive, false);
+        try {
+            work.run();
+        } finally {
+            call(setActive, true);
+            call(openScope);
+            registered.forEach(listener -> call(addListener, listener));
+            hidden.forEach((key, holder) -> call(bind, key, holder));
+        }
+    }
+
+    private boolean isSharedJpa(Object resource) {
+        return resource instanceof EntityManagerFactory factory
+                && factory.isOpen()
+                && factory.getProperties().containsValue(shared);
     }
 
     private void check(Object resource) {
@@ -102,12 +164,12 @@ final class SpringTransactions {
         return call(method) instanceof Boolean answer && answer;
     }
 
-    private static @Nullable Object call(@Nullable Method method) {
+    private static @Nullable Object call(@Nullable Method method, Object... arguments) {
         try {
-            return method == null ? null : method.invoke(null);
+            return method == null ? null : method.invoke(null, arguments);
         } catch (ReflectiveOperationException failure) {
             throw new IllegalStateException(
-                    "cannot read the state of Spring's transaction", failure);
+                    "cannot access the state of Spring's transaction", failure);
         }
     }
 }

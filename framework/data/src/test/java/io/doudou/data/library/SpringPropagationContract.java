@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.orm.jpa.JpaTransactionManager;
 import org.springframework.orm.jpa.SharedEntityManagerCreator;
 import org.springframework.orm.jpa.vendor.HibernateJpaDialect;
@@ -166,6 +167,57 @@ abstract class SpringPropagationContract extends Clinic {
                             });
                     assertThat(committed()).containsExactly(1, 2, 3, 4, 5, 5);
                 });
+    }
+
+    @Test
+    void anActionAfterTheCommitBeginsItsOwnTransactions() {
+        Runnable work =
+                () -> {
+                    write(1);
+                    database.afterCommit(() -> required(() -> write(2)));
+                    database.afterCommit(() -> failing(this::required, () -> write(3)));
+                };
+        withBothManagers(
+                () -> {
+                    failing(
+                            this::required,
+                            () -> {
+                                spring(Propagation.REQUIRES_NEW).around(work);
+                                write(4);
+                            });
+                    assertThat(committed()).containsExactly(1, 1, 2, 2);
+                });
+    }
+
+    @Test
+    void aSessionForTheWholeRequestIsReportedOnce() {
+        var listener =
+                new TransactionSynchronization() {
+                    @Override
+                    public void afterCompletion(int status) {
+                        required(() -> {});
+                        post(1);
+                    }
+                };
+        try (var log = new LogLines(Database.class);
+                var session = hibernate().createEntityManager()) {
+            withBothManagers(
+                    () ->
+                            required(
+                                    () ->
+                                            TransactionSynchronizationManager
+                                                    .registerSynchronization(listener)));
+            assertThat(log.with("open-in-view")).isEmpty();
+            TransactionSynchronizationManager.bindResource(
+                    hibernate(), new EntityManagerHolder(session));
+            try {
+                post(2);
+                post(3);
+            } finally {
+                TransactionSynchronizationManager.unbindResource(hibernate());
+            }
+            assertThat(log.with("open-in-view")).hasSize(1);
+        }
     }
 
     @Test

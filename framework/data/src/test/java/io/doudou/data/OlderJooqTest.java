@@ -1,0 +1,21 @@
+package io.doudou.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.jooq.TransactionContext;
+import org.junit.jupiter.api.Test;
+
+/** The BOM of a program may select an older jOOQ. */
+class OlderJooqTest {
+
+    @Test
+    void aTransactionNeedsNoProperties() {
+        var context =
+                ConnectionProxy.proxy(
+                        TransactionContext.class,
+                        (_, method, _) -> {
+                            throw new NoSuchMethodError(method.getName());
+                        });
+        assertThat(JooqTransactions.terms(context)).isEqualTo(Transaction.PLAIN);
+    }
+}
