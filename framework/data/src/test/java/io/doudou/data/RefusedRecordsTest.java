@@ -151,6 +151,22 @@ class RefusedRecordsTest {
     }
 
     @Test
+    void anIndexMayNameComponentsButColumnsComeFirst() throws IOException {
+        var record =
+                """
+                @Table(indexes = @Index(columnList = "shopId,itemId DESC, a"),
+                    uniqueConstraints = @UniqueConstraint(columnNames = {"itemId", "shop_id"}))
+                record Stock(@Id long id, int shopId, int itemId,
+                    @Column(name = "b") int a, @Column(name = "a") int c) {}
+                """;
+        assertThat(errors(record)).isEmpty();
+        assertThat(output.resolve("sample/Stock.table.json"))
+                .content()
+                .containsIgnoringWhitespaces(
+                        "[\"shop_id\", \"item_id desc\", \"a\"]", "[\"item_id\", \"shop_id\"]");
+    }
+
+    @Test
     void theOptionsThatAreAppliedCompile() throws IOException {
         var record =
                 """

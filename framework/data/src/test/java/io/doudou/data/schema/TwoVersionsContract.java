@@ -93,6 +93,20 @@ abstract class TwoVersionsContract {
     }
 
     @Test
+    void aKeyThatBecomesGeneratedWarnsOfOtherWriters() throws SQLException {
+        schema.execute("insert into item values (1, 7)");
+        var generated = record("item", ID + ", `generated`: true", N);
+        assertThat(atStartup(generated).warnings())
+                .singleElement()
+                .asString()
+                .contains("item.id", "collide");
+        assertThat(migration(Map.of(), generated).warnings())
+                .anyMatch(warning -> warning.contains("collide"));
+        schema.update(generated);
+        assertThat(atStartup(generated).warnings()).isEmpty();
+    }
+
+    @Test
     void aRenameWarnsOfRunningNodes() throws SQLException {
         var renamed = record("article", ID, "`m`, `kind`: `LONG`");
         assertThat(migration(Map.of("item", "article", "item.n", "m"), renamed).warnings())

@@ -6,7 +6,9 @@ import io.doudou.generator.model.Table;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 
 import javax.lang.model.element.AnnotationMirror;
@@ -30,6 +32,7 @@ final class RuleReader {
     private final List<Table.Index> indexes = new ArrayList<>();
     private final List<Table.ForeignKey> foreignKeys = new ArrayList<>();
     private final List<Table.Check> checks = new ArrayList<>();
+    private final Map<String, String> componentsByColumn = new HashMap<>();
 
     RuleReader(ReaderContext context) {
         this.context = context;
@@ -47,6 +50,7 @@ final class RuleReader {
 
     /** Collects the indexes and constraints declared on one component. */
     void add(String column, ColumnAttributes attributes, Element field, Site here) {
+        componentsByColumn.put(column, field.getSimpleName().toString());
         if (attributes.isUnique()) {
             indexes.add(new Table.Index("", true, List.of(column)));
         }
@@ -159,7 +163,10 @@ final class RuleReader {
                             columns((String) annotations.value(index, "columnList"))));
         }
         for (var unique : Annotations.nested(annotations.value(table, "uniqueConstraints"))) {
-            var columns = Annotations.texts(annotations.value(unique, "columnNames"));
+            var columns =
+                    Annotations.texts(annotations.value(unique, "columnNames")).stream()
+                            .map(this::columnNamed)
+                            .toList();
             indexes.add(new Table.Index((String) annotations.value(unique, "name"), true, columns));
         }
         Annotations.nested(annotations.value(table, "check")).forEach(this::addCheck);
@@ -167,21 +174,34 @@ final class RuleReader {
     }
 
     /** {@code author, published DESC} as {@code author} and {@code published desc}. */
-    private static List<String> columns(String list) {
+    private List<String> columns(String list) {
         return Arrays.stream(list.split(",", -1))
                 .map(String::strip)
-                .map(RuleReader::column)
+                .map(this::column)
                 .filter(column -> !column.isEmpty())
                 .toList();
     }
 
     /** Names may have spaces, so only the last word can be the order. */
-    private static String column(String text) {
+    private String column(String text) {
         var order = ORDER.matcher(text);
         if (!order.find()) {
-            return text;
+            return columnNamed(text);
         }
         boolean isDescending = order.group(1).equalsIgnoreCase("desc");
-        return text.substring(0, order.start()) + (isDescending ? " desc" : "");
+        return columnNamed(text.substring(0, order.start())) + (isDescending ? " desc" : "");
+    }
+
+    /** Entities of Spring name a column by its component. A column of that name comes first. */
+    private String columnNamed(String name) {
+        if (componentsByColumn.keySet().stream().anyMatch(name::equalsIgnoreCase)) {
+            return name;
+        }
+        var columns =
+                componentsByColumn.entrySet().stream()
+                        .filter(entry -> entry.getValue().equals(name))
+                        .map(Map.Entry::getKey)
+                        .toList();
+        return columns.size() == 1 ? columns.getFirst() : name;
     }
 }
