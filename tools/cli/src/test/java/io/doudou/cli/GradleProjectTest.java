@@ -170,6 +170,8 @@ class GradleProjectTest {
         assertThat(CommandRun.succeeding(shop, "svc", "pack"))
                 .contains(
                         "wrote api/" + ModuleContract.PATH,
+"shop-orders: this command leaves out the files that only the task jar adds",
+"shop-orders: this command leaves out the files in src/dist",
                         "orders/build/doudou/orders/bin/orders");
         assertThat(
                         run(
@@ -207,7 +209,7 @@ class GradleProjectTest {
 
         assertThat(CommandRun.succeeding(shop, "ddl")).containsIgnoringCase("create table");
         write(ModuleContract.PATH, Contract.EMPTY.text());
-        assertThat(push()).contains("created");
+        assertThat(push()).contains("created").doesNotContain("leaves out");
         assertThat(
                         FileTree.files(shop).stream()
                                 .filter(it -> it.toString().endsWith("deployment.yaml")))
@@ -268,10 +270,12 @@ class GradleProjectTest {
                 dependencies { implementation project(':api') }
                 sourceSets.main.java.srcDirs = ['code']
                 compileJava.options.compilerArgs << '-Adoudou.defaults=0.2.0'
+                jar { from('extra') { into 'extra' } }
                 processResources { inputs.property('word', word); expand(word: word) }
                 """);
         write("orders/code/shop/Main.java", "package shop; " + MAIN);
         write("orders/src/main/resources/word", "$word");
+        write("orders/src/dist/prices.csv", "tea,3");
         // One of Gradle's plugins under the id of Spring Boot's, so that nothing is downloaded.
         write(
                 "legacy/plugin/META-INF/gradle-plugins/org.springframework.boot.properties",

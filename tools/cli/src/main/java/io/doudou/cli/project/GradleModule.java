@@ -108,6 +108,12 @@ record GradleModule(GradleReport.Entry build, GradleReport.Entry entry) {
                 : folders;
     }
 
+    private Stream<String> omittedFiles() {
+        return Stream.concat(
+                entry.find("addsToJar").map(_ -> "the files that only the task jar adds").stream(),
+                entry.all("distribution").stream().map(folder -> "the files in " + folder));
+    }
+
     private List<String> warnings() {
         var warnings = new ArrayList<String>();
         var option = "-A" + StricterRule.PROPERTY + "=";
@@ -131,6 +137,9 @@ record GradleModule(GradleReport.Entry build, GradleReport.Entry entry) {
             warnings.add(
                     "this command does not apply applicationDefaultJvmArgs; set JDK_JAVA_OPTIONS"
                             + " where the service runs");
+        }
+        if (!mainClass().isEmpty()) {
+            omittedFiles().forEach(files -> warnings.add("this command leaves out %s; if the service needs them, make them resources".formatted(files)));
         }
         for (var included : entry.all("included")) {
             warnings.add(
