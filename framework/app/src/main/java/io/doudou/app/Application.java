@@ -170,11 +170,16 @@ public final class Application implements AutoCloseable, ServiceClients {
     }
 
     /**
-     * Creates an application with exactly these settings, typically for a test.
+     * Creates an application with exactly these settings, typically for a test. Only those from
+     * {@link Settings#ofProperties} yield to the settings of a {@code doudou run} that the program is part of.
      *
      * @throws IllegalArgumentException if a setting is invalid
      */
     public static Application with(Settings settings) {
+        return withExactly(settings.hasProperties() ? ContainerStart.settings(settings) : settings);
+    }
+
+    private static Application withExactly(Settings settings) {
         var plugins = Plugins.find();
         if (settings.hasProperties()) {
             Launch.warnOfUnknownNames(settings, plugins);
@@ -189,7 +194,7 @@ public final class Application implements AutoCloseable, ServiceClients {
      * @throws IllegalArgumentException if a setting is invalid
      */
     public static Application onFreePort(Settings settings) {
-        return with(settings.with(HttpOptions.HOST, "127.0.0.1").with(HttpOptions.PORT, 0));
+        return withExactly(settings.with(HttpOptions.HOST, "127.0.0.1").with(HttpOptions.PORT, 0));
     }
 
     /**

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -28,11 +29,22 @@ final class IdeStart {
 
     /** The settings of this process: those of the run that waits for it, or else its own. */
     static Settings settings(String[] arguments) {
-        var offer = isUsedHere() ? offer() : Optional.<IdeSettings>empty();
-        if (offer.isPresent() && !isTest()) {
-            return join(offer.get(), arguments);
+        var offer = join();
+        if (offer.isPresent()) {
+            return read(offer.get(), arguments);
         }
         return Settings.read(arguments, System.getenv(), Path.of(""));
+    }
+
+    /** Joins the run that waits for this process; empty if there is none. */
+    static Optional<IdeSettings> join() {
+        var offer = isUsedHere() ? offer() : Optional.<IdeSettings>empty();
+        if (offer.isEmpty() || isTest()) {
+            return Optional.empty();
+        }
+        Breakpoints.expect();
+        say("joining doudou run as " + offer.get().service() + "; timeouts wait for breakpoints");
+        return offer;
     }
 
     private static boolean isUsedHere() {
@@ -81,14 +93,19 @@ final class IdeStart {
         return framework.isPresent();
     }
 
-    private static Settings join(IdeSettings offer, String[] arguments) {
-        Breakpoints.expect();
-        say("joining doudou run as " + offer.service() + "; timeouts wait for breakpoints");
+    /** What the run adds to the environment of this process, or overrides in it. */
+    static Map<String, String> variables(IdeSettings offer) {
         var variables = new HashMap<>(offer.inherited());
-        variables.putAll(System.getenv());
+        variables.keySet().removeAll(System.getenv().keySet());
         variables.putAll(offer.variables());
         // An IDE kills its program, and the cluster refuses that name until it has noticed.
         variables.put("GDD_MEM_NAME", offer.service() + "." + ProcessHandle.current().pid());
+        return variables;
+    }
+
+    private static Settings read(IdeSettings offer, String[] arguments) {
+        var variables = new HashMap<>(System.getenv());
+        variables.putAll(variables(offer));
         var all = new ArrayList<>(offer.arguments());
         all.addAll(List.of(arguments));
         var words = all.toArray(String[]::new);
@@ -100,7 +117,7 @@ final class IdeStart {
         return Settings.read(words, variables, offer.home());
     }
 
-    private static boolean usesDefaultDatabase(Settings settings) {
+    static boolean usesDefaultDatabase(Settings settings) {
         return hasClass("io.doudou.data.Database")
                 && settings.text("GDD_DB_URL").orElse("").isBlank()
                 && settings.text("GDD_DB_URL_FILE").orElse("").isBlank()
@@ -116,7 +133,7 @@ final class IdeStart {
     }
 
     /** Logging depends on the settings, so it has not started. */
-    private static void say(String text) {
+    static void say(String text) {
         System.err.println("doudou: " + text);
     }
 }

@@ -44,7 +44,9 @@ public final class LivePort implements AutoCloseable {
     private final Runnable onReady;
     private Optional<String> problem = Optional.empty();
     private boolean first = true;
-    private Map<String, String> environment = System.getenv();
+    private Map<String, String> variables = Map.of();
+    private List<String> commandLine = List.of();
+    private boolean hasContainer;
     private Path folder = Path.of("");
     private boolean isNode;
     private Optional<KeptRegistry> registry = Optional.empty();
@@ -66,11 +68,19 @@ public final class LivePort implements AutoCloseable {
      * @param home the folder with the node's {@code .env}
      */
     public synchronized void runAsNode(Map<String, String> variables, Path home) {
-        var all = new HashMap<>(System.getenv());
-        all.putAll(variables);
-        environment = all;
+        this.variables = Map.copyOf(variables);
         folder = home;
         isNode = true;
+    }
+
+    /** Records the program's arguments, which a container does not pass to its application. */
+    public synchronized void commandLine(List<String> arguments) {
+        commandLine = List.copyOf(arguments);
+    }
+
+    /** Whether a container has created an application; {@link #stop} leaves its other objects running. */
+    public synchronized boolean hasContainer() {
+        return hasContainer;
     }
 
     /** A program that starts applications. */
@@ -161,7 +171,15 @@ public final class LivePort implements AutoCloseable {
 
     /** Reads the settings of the program. */
     synchronized Settings settings(String[] arguments) {
+        var environment = new HashMap<>(System.getenv());
+        environment.putAll(variables);
         return Settings.read(arguments, environment, folder);
+    }
+
+    /** Notes that a container creates an application, and returns the settings for it. */
+    synchronized Settings startInContainer(Settings properties) {
+        hasContainer = true;
+        return isNode ? ContainerStart.inRun(properties, commandLine, variables, folder) : properties;
     }
 
     /** The registry for an application: a new one, unless the program is a node of a cluster. */

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,7 +109,36 @@ public final class Settings {
     /** Whether these settings come from {@link #ofProperties}. */
     @Experimental
     public boolean hasProperties() {
-        return sources.size() > 1 && sources.get(1).origin().equals(PropertyNames.ORIGIN);
+        return properties().isPresent();
+    }
+
+    private Optional<SettingsSource> properties() {
+        for (var source : sources) {
+            if (source.origin().equals(PropertyNames.ORIGIN)) {
+                return Optional.of(source);
+            }
+        }
+        return Optional.empty();
+    }
+
+    /**
+     * Returns a copy of settings from {@link #ofProperties} in which the flags and variables of
+     * {@code doudou run} come first, and the files are those of {@code home}.
+     *
+     * @throws IllegalArgumentException when a file cannot be read
+     */
+    @Experimental
+    public Settings inRun(List<String> arguments, Map<String, String> variables, Path home) {
+        var properties = properties().orElseThrow();
+        // Words that are no flags are for the other framework.
+        var flags = Arguments.read(arguments.toArray(String[]::new), new ArrayList<>());
+        var environment = new HashMap<>(properties.texts());
+        environment.putAll(variables);
+        flags.text(ENVIRONMENT.key()).ifPresent(name -> environment.put(ENVIRONMENT.key(), name));
+        var loaded = load(new String[0], environment, home);
+        var all = new ArrayList<>(List.of(flags, SettingsSource.of("doudou run", variables), properties));
+        all.addAll(loaded.sources.subList(2, loaded.sources.size()));
+        return new Settings(all, program, List.of(), loaded.fileWarnings, loaded.files);
     }
 
     /**

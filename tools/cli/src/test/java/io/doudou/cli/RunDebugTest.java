@@ -125,6 +125,25 @@ class RunDebugTest {
             }
             """;
 
+    /** As in Spring Boot: the settings are properties, and main returns. */
+    private static final String CONTAINER_MAIN =
+            """
+            class Main {
+                void main() {
+                    var properties = java.util.Map.of("gdd.host", "127.0.0.1", "gdd.port", "0", "gdd.registry", "memory",
+                            "gdd.client.retries", "1", "gdd.db.url", "jdbc:h2:mem:own");
+                    var app = Application.with(io.doudou.option.Settings.ofProperties(properties));
+                    var values = java.util.stream.Stream.of("GDD_REGISTRY", "GDD_CLIENT_RETRIES", "GDD_DB_URL", "COLOUR")
+                            .map(name -> app.settings().text(name).orElse("none")).toList();
+                    app.serve(ShelvesRoutes.of(id -> "first " + values)).start();
+                    IO.println(values);
+                    if (Boolean.getBoolean("ask")) {
+                        Runtime.getRuntime().halt(0);
+                    }
+                }
+            }
+            """;
+
     @TempDir Path folder;
     private final List<Process> started = new ArrayList<>();
 
@@ -201,6 +220,29 @@ class RunDebugTest {
                                     && run.output().contains("no node of"));
             startInIde(run).close();
             assertThat(run.stop()).isZero();
+        }
+    }
+
+    @Test
+    void anApplicationInAContainerJoinsAndASaveRestartsIt() throws Exception {
+        for (var name : List.of("shop", "stock")) {
+            create(name, CONTAINER_MAIN);
+            Files.writeString(folder.resolve(name, ".env"), "COLOUR=green\n");
+        }
+        CommandRun.succeeding(folder, "run", "--check");
+        var values = "[gossip, 4, jdbc:h2:mem:own, green]";
+        try (var run = new RunningFolder(folder, "--one-process", "--ide", "stock", "--client-retries=4", "--spring.profiles.active=dev")) {
+            assertThat(run.get("shop", "/item?id=1")).contains("first " + values);
+            assertThat(run.output()).contains("this run sets GDD_BROKER=http");
+
+            var source = folder.resolve("shop/service/src/main/java/shop/service/Main.java");
+            FileTree.write(source, Files.readString(source).replace("first", "second"));
+            run.awaitLine("restarting the process, because the beans");
+            run.awaitResponse("shop", "/item?id=1", "second " + values);
+
+            var inIde = java(classes(), false, "-Dask=true", STOCK).redirectErrorStream(true);
+            assertThat(Processes.run(inIde).successfulOutput())
+                    .contains("joining doudou run as stock", "--spring.profiles.active does not reach", values);
         }
     }
 

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Runs one version of the service's code at a time in this process. The libraries stay loaded; for
  * each version the project's classes are loaded by a new class loader, after the previous version
- * has stopped, or two seconds have passed. If that version has left a server of its own behind, the
+ * has stopped, or two seconds have passed. If that version has left a server of its own or a container behind, the
  * process is restarted instead. Not thread-safe.
  */
 final class LiveCode implements AutoCloseable {
@@ -34,6 +34,10 @@ final class LiveCode implements AutoCloseable {
     private static final int CAUSES_MAX = 50;
 
     private static final String OWN_PACKAGE = LiveCode.class.getPackageName();
+
+    /** The class comes from the service's Doudou, which may be older than 0.3.0. */
+    private static final boolean KNOWS_CONTAINERS =
+            Stream.of(LivePort.class.getMethods()).anyMatch(it -> it.getName().equals("hasContainer"));
 
     private final String[] arguments;
     private final PrintStream out;
@@ -68,6 +72,9 @@ final class LiveCode implements AutoCloseable {
     /** See {@link LivePort#runAsNode}. */
     void runAsNode(Map<String, String> variables, Path home) {
         port.runAsNode(variables, home);
+        if (KNOWS_CONTAINERS) {
+            port.commandLine(List.of(arguments));
+        }
     }
 
     void execute(LiveCommand command) {
@@ -87,6 +94,10 @@ final class LiveCode implements AutoCloseable {
         // After its main method has returned, a program does not learn that it is replaced.
         var returned = running.filter(old -> !old.thread.isAlive());
         running.ifPresent(this::stop);
+        if (KNOWS_CONTAINERS && port.hasContainer()) {
+            restart("the beans of the previous code would keep running");
+            return;
+        }
         var left = returned.flatMap(Version::remainingThread);
         if (left.isPresent()) {
             restart("the previous code still runs the thread " + left.get().getName());
