@@ -171,7 +171,8 @@ public final class Application implements AutoCloseable, ServiceClients {
 
     /**
      * Creates an application with exactly these settings, typically for a test. Only those from
-     * {@link Settings#ofProperties} yield to the settings of a {@code doudou run} that the program is part of.
+     * {@link Settings#ofProperties} yield to the settings of a {@code doudou run} that the program
+     * is part of.
      *
      * @throws IllegalArgumentException if a setting is invalid
      */

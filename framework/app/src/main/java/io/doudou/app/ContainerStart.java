@@ -8,7 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Makes an application that a container such as Spring Boot creates a node of {@code doudou run}. */
+/**
+ * Makes an application that a container such as Spring Boot creates a node of {@code doudou run}.
+ */
 final class ContainerStart {
 
     /** A system property of each process that the command starts. */
@@ -28,7 +30,9 @@ final class ContainerStart {
             return live.get().startInContainer(properties);
         }
         if (System.getProperty(RUN_MARK) != null) {
-            IdeStart.say("doudou run cannot configure or reload an Application that the thread '%s' creates; create it on the thread of main, without lazy beans or Spring's DevTools".formatted(Thread.currentThread().getName()));
+            IdeStart.say(
+                    "doudou run cannot configure or reload an Application that the thread '%s' creates; create it on the thread of main, without lazy beans or Spring's DevTools"
+                            .formatted(Thread.currentThread().getName()));
             return properties;
         }
         return IdeStart.join().map(offer -> inIde(properties, offer)).orElse(properties);
@@ -38,14 +42,19 @@ final class ContainerStart {
         offer.arguments().stream()
                 .map(argument -> argument.split("=", 2)[0])
                 .filter(name -> name.startsWith("--") && name.contains("."))
-                .forEach(name -> IdeStart.say(name + " does not reach this program; set it in your IDE"));
+                .forEach(
+                        name ->
+                                IdeStart.say(
+                                        name + " does not reach this program; set it in your IDE"));
         var variables = IdeStart.variables(offer);
         reportGuesses(offer.variables());
-        return withDatabase(properties, offer.arguments(), variables, offer.home(), offer.database());
+        return withDatabase(
+                properties, offer.arguments(), variables, offer.home(), offer.database());
     }
 
     /** The settings of a node that the command has started with these variables. */
-    static Settings inRun(Settings properties, List<String> arguments, Map<String, String> variables, Path home) {
+    static Settings inRun(
+            Settings properties, List<String> arguments, Map<String, String> variables, Path home) {
         reportGuesses(variables);
         var others = new HashMap<>(variables);
         var database = others.remove(DATABASE);
@@ -55,7 +64,12 @@ final class ContainerStart {
     }
 
     /** The run's default database counts only if the program has chosen none. */
-    private static Settings withDatabase(Settings properties, List<String> arguments, Map<String, String> variables, Path home, String database) {
+    private static Settings withDatabase(
+            Settings properties,
+            List<String> arguments,
+            Map<String, String> variables,
+            Path home,
+            String database) {
         var all = new HashMap<>(variables);
         if (IdeStart.usesDefaultDatabase(properties.inRun(arguments, variables, home))) {
             all.put(DATABASE, database);
@@ -64,9 +78,15 @@ final class ContainerStart {
     }
 
     private static void reportGuesses(Map<String, String> variables) {
-        var guesses = GUESSED.stream().filter(variables::containsKey).map(key -> key + "=" + variables.get(key)).toList();
+        var guesses =
+                GUESSED.stream()
+                        .filter(variables::containsKey)
+                        .map(key -> key + "=" + variables.get(key))
+                        .toList();
         if (!guesses.isEmpty()) {
-            IdeStart.say("this run sets %s, whatever the application's properties say; for other values, use .env".formatted(String.join(" and ", guesses)));
+            IdeStart.say(
+                    "this run sets %s, whatever the application's properties say; for other values, use .env"
+                            .formatted(String.join(" and ", guesses)));
         }
     }
 }

@@ -78,7 +78,10 @@ public final class LivePort implements AutoCloseable {
         commandLine = List.copyOf(arguments);
     }
 
-    /** Whether a container has created an application; {@link #stop} leaves its other objects running. */
+    /**
+     * Whether a container has created an application; {@link #stop} leaves its other objects
+     * running.
+     */
     public synchronized boolean hasContainer() {
         return hasContainer;
     }
@@ -179,7 +182,9 @@ public final class LivePort implements AutoCloseable {
     /** Notes that a container creates an application, and returns the settings for it. */
     synchronized Settings startInContainer(Settings properties) {
         hasContainer = true;
-        return isNode ? ContainerStart.inRun(properties, commandLine, variables, folder) : properties;
+        return isNode
+                ? ContainerStart.inRun(properties, commandLine, variables, folder)
+                : properties;
     }
 
     /** The registry for an application: a new one, unless the program is a node of a cluster. */

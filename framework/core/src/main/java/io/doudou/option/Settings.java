@@ -136,7 +136,9 @@ public final class Settings {
         environment.putAll(variables);
         flags.text(ENVIRONMENT.key()).ifPresent(name -> environment.put(ENVIRONMENT.key(), name));
         var loaded = load(new String[0], environment, home);
-        var all = new ArrayList<>(List.of(flags, SettingsSource.of("doudou run", variables), properties));
+        var all =
+                new ArrayList<>(
+                        List.of(flags, SettingsSource.of("doudou run", variables), properties));
         all.addAll(loaded.sources.subList(2, loaded.sources.size()));
         return new Settings(all, program, List.of(), loaded.fileWarnings, loaded.files);
     }

@@ -170,8 +170,9 @@ class GradleProjectTest {
         assertThat(CommandRun.succeeding(shop, "svc", "pack"))
                 .contains(
                         "wrote api/" + ModuleContract.PATH,
-"shop-orders: this command leaves out the files that only the task jar adds",
-"shop-orders: this command leaves out the files in src/dist",
+                        "shop-orders: this command leaves out the files that only the task jar"
+                                + " adds",
+                        "shop-orders: this command leaves out the files in src/dist",
                         "orders/build/doudou/orders/bin/orders");
         assertThat(
                         run(

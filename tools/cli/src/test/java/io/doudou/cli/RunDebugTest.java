@@ -231,7 +231,14 @@ class RunDebugTest {
         }
         CommandRun.succeeding(folder, "run", "--check");
         var values = "[gossip, 4, jdbc:h2:mem:own, green]";
-        try (var run = new RunningFolder(folder, "--one-process", "--ide", "stock", "--client-retries=4", "--spring.profiles.active=dev")) {
+        try (var run =
+                new RunningFolder(
+                        folder,
+                        "--one-process",
+                        "--ide",
+                        "stock",
+                        "--client-retries=4",
+                        "--spring.profiles.active=dev")) {
             assertThat(run.get("shop", "/item?id=1")).contains("first " + values);
             assertThat(run.output()).contains("this run sets GDD_BROKER=http");
 
@@ -242,7 +249,10 @@ class RunDebugTest {
 
             var inIde = java(classes(), false, "-Dask=true", STOCK).redirectErrorStream(true);
             assertThat(Processes.run(inIde).successfulOutput())
-                    .contains("joining doudou run as stock", "--spring.profiles.active does not reach", values);
+                    .contains(
+                            "joining doudou run as stock",
+                            "--spring.profiles.active does not reach",
+                            values);
         }
     }
 

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 /**
  * Runs one version of the service's code at a time in this process. The libraries stay loaded; for
  * each version the project's classes are loaded by a new class loader, after the previous version
- * has stopped, or two seconds have passed. If that version has left a server of its own or a container behind, the
- * process is restarted instead. Not thread-safe.
+ * has stopped, or two seconds have passed. If that version has left a server of its own or a
+ * container behind, the process is restarted instead. Not thread-safe.
  */
 final class LiveCode implements AutoCloseable {
 
@@ -37,7 +37,8 @@ final class LiveCode implements AutoCloseable {
 
     /** The class comes from the service's Doudou, which may be older than 0.3.0. */
     private static final boolean KNOWS_CONTAINERS =
-            Stream.of(LivePort.class.getMethods()).anyMatch(it -> it.getName().equals("hasContainer"));
+            Stream.of(LivePort.class.getMethods())
+                    .anyMatch(it -> it.getName().equals("hasContainer"));
 
     private final String[] arguments;
     private final PrintStream out;

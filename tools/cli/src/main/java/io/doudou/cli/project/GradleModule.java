@@ -139,7 +139,12 @@ record GradleModule(GradleReport.Entry build, GradleReport.Entry entry) {
                             + " where the service runs");
         }
         if (!mainClass().isEmpty()) {
-            omittedFiles().forEach(files -> warnings.add("this command leaves out %s; if the service needs them, make them resources".formatted(files)));
+            omittedFiles()
+                    .forEach(
+                            files ->
+                                    warnings.add(
+                                            "this command leaves out %s; if the service needs them, make them resources"
+                                                    .formatted(files)));
         }
         for (var included : entry.all("included")) {
             warnings.add(
