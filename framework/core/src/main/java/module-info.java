@@ -68,7 +68,6 @@ module io.doudou.core {
     exports io.doudou.task;
     exports io.doudou.time;
     exports io.doudou.time.pace to
-            io.doudou.app,
             io.doudou.consul,
             io.doudou.data,
             io.doudou.gateway,
@@ -77,13 +76,10 @@ module io.doudou.core {
             io.doudou.http.broker,
             io.doudou.http.client,
             io.doudou.http.server,
-            io.doudou.jobs,
             io.doudou.kafka,
-            io.doudou.mcp,
             io.doudou.rabbitmq,
             io.doudou.redis,
-            io.doudou.security,
-            io.doudou.websocket;
+            io.doudou.security;
     exports io.doudou.transport;
     exports io.doudou.transport.relay to
             io.doudou.nats,

@@ -100,6 +100,8 @@ class FootprintTest {
                 new ArrayList<>(
                         List.of(
                                 "-Xlog:class+load:file=classes:none",
+                                // Whether this user has ever used --ide must not matter.
+                                "-Duser.home=" + folder,
                                 "-cp",
                                 System.getProperty("java.class.path"),
                                 Hello.class.getName(),

@@ -2,7 +2,7 @@ package io.doudou.app;
 
 import io.doudou.debug.IdeSettings;
 import io.doudou.option.Settings;
-import io.doudou.time.pace.Breakpoints;
+import io.doudou.time.Breakpoints;
 
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -49,7 +49,7 @@ final class IdeStart {
 
     private static boolean isUsedHere() {
         try {
-            return Files.isDirectory(IdeSettings.folder());
+            return Files.isDirectory(Path.of(System.getProperty("user.home"), IdeSettings.FOLDER));
         } catch (InvalidPathException noHome) {
             return false;
         }

@@ -10,8 +10,8 @@ import io.doudou.call.Caller;
 import io.doudou.option.Durations;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
+import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
-import io.doudou.time.pace.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package io.doudou.call;
 
 import io.doudou.api.Api;
+import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
-import io.doudou.time.pace.Breakpoints;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;

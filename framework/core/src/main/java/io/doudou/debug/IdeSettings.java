@@ -41,12 +41,17 @@ public record IdeSettings(
         Map<String, String> inherited,
         Map<String, String> variables) {
 
+    /**
+     * Where these files are in the home of a user who has used {@code --ide}. It is a constant, so
+     * that other users' programs do not load this class.
+     */
+    public static final String FOLDER = ".cache/doudou/ide";
+
     /** Beyond the content, because Windows lets no other process read locked bytes. */
     private static final long LOCKED_BYTE = Integer.MAX_VALUE;
 
-    /** The folder of these files, which exists only if this user has used {@code --ide}. */
-    public static Path folder() {
-        return Path.of(System.getProperty("user.home"), ".cache", "doudou", "ide");
+    private static Path folder() {
+        return Path.of(System.getProperty("user.home"), FOLDER);
     }
 
     private static Path file(Path module) throws IOException {

@@ -1,7 +1,7 @@
 package io.doudou.data;
 
 import io.doudou.api.Api;
-import io.doudou.time.pace.Breakpoints;
+import io.doudou.time.Breakpoints;
 
 import java.sql.Connection;
 import java.time.Duration;

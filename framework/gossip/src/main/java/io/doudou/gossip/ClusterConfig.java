@@ -14,7 +14,7 @@ import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.plugin.MachineName;
 import io.doudou.plugin.OwnAddress;
-import io.doudou.time.pace.Breakpoints;
+import io.doudou.time.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

@@ -2,8 +2,8 @@ package io.doudou.jobs;
 
 import io.doudou.job.lease.Lease;
 import io.doudou.job.lease.LeaseStore;
+import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
-import io.doudou.time.pace.Breakpoints;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

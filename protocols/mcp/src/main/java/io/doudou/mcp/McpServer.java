@@ -26,7 +26,7 @@ import io.doudou.protocol.Incoming;
 import io.doudou.protocol.Outcome;
 import io.doudou.protocol.Protocol;
 import io.doudou.protocol.Reply;
-import io.doudou.time.pace.Breakpoints;
+import io.doudou.time.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import io.doudou.protocol.Procedure;
 import io.doudou.protocol.Protocol;
 import io.doudou.protocol.Reply;
 import io.doudou.protocol.Served;
-import io.doudou.time.pace.Breakpoints;
+import io.doudou.time.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

@@ -6,8 +6,8 @@ import io.doudou.plugin.ProtocolPlugin;
 import io.doudou.protocol.Protocol;
 import io.doudou.protocol.Remote;
 import io.doudou.protocol.Served;
+import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
-import io.doudou.time.pace.Breakpoints;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,4 +1,4 @@
-/** When something may happen: back-off, rate limits, and time limits under a debugger. */
+/** When something may happen: back-off and rate limits. */
 @NullMarked
 package io.doudou.time.pace;
 

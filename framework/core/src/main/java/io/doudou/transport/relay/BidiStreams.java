@@ -6,8 +6,8 @@ import io.doudou.fault.Unknown;
 import io.doudou.option.Durations;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
+import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
-import io.doudou.time.pace.Breakpoints;
 import io.doudou.transport.Said;
 
 import java.time.Duration;

@@ -14,7 +14,7 @@ import io.doudou.http.text.CorsOrigins;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.protocol.Head;
 import io.doudou.registry.Registry;
-import io.doudou.time.pace.Breakpoints;
+import io.doudou.time.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import io.doudou.http.AccessOptions;
 import io.doudou.http.Route;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
-import io.doudou.time.pace.Breakpoints;
+import io.doudou.time.Breakpoints;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

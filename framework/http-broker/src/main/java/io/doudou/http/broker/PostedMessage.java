@@ -11,8 +11,8 @@ import io.doudou.http.text.Percent;
 import io.doudou.http.topic.Form;
 import io.doudou.http.topic.Subscriber;
 import io.doudou.option.Durations;
+import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
-import io.doudou.time.pace.Breakpoints;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

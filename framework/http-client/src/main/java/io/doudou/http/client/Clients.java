@@ -25,8 +25,8 @@ import io.doudou.selector.Selection;
 import io.doudou.selector.Selector;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
+import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
-import io.doudou.time.pace.Breakpoints;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

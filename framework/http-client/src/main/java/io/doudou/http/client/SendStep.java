@@ -13,8 +13,8 @@ import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.TimeLimit;
 import io.doudou.http.text.Overload;
 import io.doudou.option.Durations;
+import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
-import io.doudou.time.pace.Breakpoints;
 
 import java.time.Duration;
 

@@ -19,8 +19,8 @@ import io.doudou.option.Settings;
 import io.doudou.service.Download;
 import io.doudou.service.Reply;
 import io.doudou.stream.Source;
+import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
-import io.doudou.time.pace.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

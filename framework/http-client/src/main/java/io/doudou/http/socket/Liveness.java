@@ -1,7 +1,7 @@
 package io.doudou.http.socket;
 
 import io.doudou.registry.Sighting;
-import io.doudou.time.pace.Breakpoints;
+import io.doudou.time.Breakpoints;
 
 import java.util.Optional;
 import java.util.Set;

@@ -6,8 +6,8 @@ import io.doudou.fault.Unreachable;
 import io.doudou.http.Outgoing;
 import io.doudou.http.loop.SwitchedConnection;
 import io.doudou.registry.Sighting;
+import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
-import io.doudou.time.pace.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

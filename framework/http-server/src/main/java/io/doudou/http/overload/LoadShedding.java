@@ -5,8 +5,8 @@ import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
 import io.doudou.http.Route;
 import io.doudou.option.Settings;
+import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
-import io.doudou.time.pace.Breakpoints;
 
 import org.jspecify.annotations.Nullable;
 

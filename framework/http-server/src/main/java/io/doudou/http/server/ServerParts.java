@@ -23,8 +23,8 @@ import io.doudou.http.loop.HandlerThreads;
 import io.doudou.http.memory.MemoryBudget;
 import io.doudou.http.text.AddressRanges;
 import io.doudou.option.Settings;
+import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
-import io.doudou.time.pace.Breakpoints;
 import io.netty.util.internal.PlatformDependent;
 
 import java.time.Duration;

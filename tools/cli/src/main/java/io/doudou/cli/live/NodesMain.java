@@ -1,6 +1,6 @@
 package io.doudou.cli.live;
 
-import io.doudou.time.pace.Breakpoints;
+import io.doudou.time.Breakpoints;
 
 import java.io.BufferedReader;
 import java.io.IOException;

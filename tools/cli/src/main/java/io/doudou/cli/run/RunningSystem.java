@@ -11,7 +11,7 @@ import io.doudou.cli.project.ProgramBuild;
 import io.doudou.cli.project.Repository;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
-import io.doudou.time.pace.Breakpoints;
+import io.doudou.time.Breakpoints;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

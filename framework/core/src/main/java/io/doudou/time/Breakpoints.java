@@ -1,4 +1,7 @@
-package io.doudou.time.pace;
+package io.doudou.time;
+
+import io.doudou.api.Experimental;
+import io.doudou.api.Internal;
 
 import java.time.Duration;
 
@@ -10,6 +13,8 @@ import java.time.Duration;
  * turn it on. The mark is a system property, because a debugger suspends a whole JVM, and it counts
  * only in the process that has set it.
  */
+@Internal
+@Experimental
 public final class Breakpoints {
 
     /** How long a breakpoint may last. The timeout headers of all protocols can express it. */
