@@ -43,15 +43,23 @@ record ClientHeaders(AddressRanges trusted) {
                     "cf-connecting-ip",
                     "client-ip",
                     "forwarded",
+                    "remote-email",
+                    "remote-groups",
+                    "remote-name",
+                    "remote-user",
                     "timeout",
                     "true-client-ip",
+                    "x-auth-request-",
                     "x-client-ip",
                     "x-forwarded",
                     "x-forwarded-",
                     "x-original-forwarded-for",
                     "x-original-host",
                     "x-real-ip",
-                    "x-request-timeout");
+                    "x-remote-group",
+                    "x-remote-user",
+                    "x-request-timeout",
+                    "x-webauth-");
 
     /** Cleans the headers of a request from this peer. */
     void clean(HeaderList headers, String peer) {

@@ -50,6 +50,11 @@ class ForwardedHeadersTest {
                         "X-Forwarded-Proto",
                         "X-Forwarded-Prefix",
                         "X-Forwarded-User",
+                        "Remote-User",
+                        "Remote-Groups",
+                        "X-Remote-User",
+                        "X-Auth-Request-Email",
+                        "X-WebAuth-User",
                         "X-Real-IP",
                         "X-Original-Host",
                         "X-Original-URL",
@@ -107,6 +112,8 @@ class ForwardedHeadersTest {
                         "X-Forwarded-Host: shop.example",
                         "X-Forwarded-Prefix: /api",
                         "X-Forwarded-User: ann",
+                        "Remote-User: ann",
+                        "Remote_User: forged",
                         "X_Forwarded_User: forged",
                         "Micro-Endpoint: forged");
 
@@ -116,7 +123,8 @@ class ForwardedHeadersTest {
                         "X-Forwarded-For: 203.0.113.7",
                         "X-Forwarded-Proto: https",
                         "X-Forwarded-Prefix: /api",
-                        "X-Forwarded-User: ann")
+                        "X-Forwarded-User: ann",
+                        "Remote-User: ann")
                 .doesNotContain("forged");
     }
 
