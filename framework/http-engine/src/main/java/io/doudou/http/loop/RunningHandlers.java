@@ -19,6 +19,9 @@ final class RunningHandlers {
     /** A handler counts as CPU-bound when this many checks in a row find it running. */
     static final int COMPUTING_CHECKS = 5;
 
+    /** Fewer handlers are not worth a thread that starts them. */
+    private static final int BURST_MIN = 3;
+
     private final Executor loop;
     private final SchedulerWatch watch;
 
@@ -72,15 +75,29 @@ final class RunningHandlers {
         }
     }
 
+    /**
+     * A carrier that the loop wakes may finish a short handler and sleep again before the loop has
+     * started the next. So the loop wakes one for a whole burst, which starts the rest. Platform
+     * threads must not wait for a carrier: they are used when none is free.
+     */
     private void startAll() {
+        if (starting.size() >= BURST_MIN && starting.stream().allMatch(Thread::isVirtual)) {
+            var burst = new ArrayDeque<>(starting);
+            starting.clear();
+            starting.add(Thread.ofVirtual().unstarted(() -> startEach(burst)));
+        }
+        startEach(starting);
+    }
+
+    private void startEach(Queue<Thread> threads) {
         try {
-            for (var next = starting.poll(); next != null; next = starting.poll()) {
+            for (var next = threads.poll(); next != null; next = threads.poll()) {
                 next.start();
             }
         } finally {
-            if (!starting.isEmpty()) {
+            if (!threads.isEmpty()) {
                 // The system has refused a thread; the others are still started.
-                loop.execute(startAll);
+                loop.execute(() -> startEach(threads));
             }
         }
     }

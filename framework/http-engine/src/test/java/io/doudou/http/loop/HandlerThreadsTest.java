@@ -12,8 +12,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Phaser;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 class HandlerThreadsTest {
 
@@ -54,6 +56,21 @@ class HandlerThreadsTest {
         assertThat(List.of(first, second)).allMatch(thread -> !thread.isAlive());
         loop.turns(3);
         assertThat(events).containsExactlyInAnyOrder("first", "second");
+    }
+
+    @Test
+    void theHandlersOfABurstAllRunAtOnceAndKeepAnEarlyInterrupt() throws Exception {
+        int count = 20;
+        var all = new Phaser(count);
+        Runnable handler =
+                () -> {
+                    all.arriveAndAwaitAdvance();
+                    events.add(Thread.interrupted() ? "interrupted" : "handled");
+                };
+        var burst = Stream.generate(() -> start(handler)).limit(count).toList();
+        burst.getLast().interrupt();
+        loop.turns(1 + count);
+        assertThat(events).hasSize(2 * count).containsOnlyOnce("interrupted");
     }
 
     @Test
