@@ -24,8 +24,6 @@ import java.util.function.Predicate;
  */
 final class PackageShapes {
 
-    private static final String WELL_KNOWN = "google.protobuf.";
-
     private final Map<String, MessageShape> messages = new LinkedHashMap<>();
     private final Map<String, EnumShape> enums = new LinkedHashMap<>();
     private final Set<String> wellKnown = new HashSet<>();
@@ -95,7 +93,7 @@ final class PackageShapes {
     }
 
     static boolean isWellKnown(MessageShape message) {
-        return message.name().startsWith(WELL_KNOWN);
+        return message.name().startsWith(WellKnownShapes.PREFIX);
     }
 
     private static boolean isEquivalent(EnumShape one, EnumShape other) {

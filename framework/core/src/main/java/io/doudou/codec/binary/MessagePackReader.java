@@ -68,8 +68,8 @@ final class MessagePackReader {
             return;
         }
         switch (shape.form()) {
-            case RECORD -> record(shape, "");
-            case CHOICE -> record(chosen(shape), shape.discriminator());
+            case RECORD -> record(shape, "", null);
+            case CHOICE -> record(chosen(shape), shape.discriminator(), null);
             case VALUE -> field(shape.fields().getFirst());
             case ONEOF -> oneof(shape);
             case TIMESTAMP, DURATION -> anyValue();
@@ -88,30 +88,16 @@ final class MessagePackReader {
 
     private void oneof(MessageShape shape) {
         var field = isMap(peek()) ? chosenField(shape) : null;
-        if (field == null) {
-            record(null, "");
-            return;
-        }
-        nest();
-        out.beginObject();
-        for (long left = count(); left > 0; left--) {
-            var name = key();
-            if (name.equals(MessageShape.VALUE_NAME)) {
-                out.name(name);
-                field(field);
-            } else {
-                member(null, shape.discriminator(), name);
-            }
-        }
-        out.endObject();
-        depth--;
+        record(null, field == null ? "" : shape.discriminator(), field);
     }
 
     /**
      * @param shape null when the fields are unknown
      * @param discriminator a member that is copied although it is not a field
+     * @param value the chosen field of a oneof, otherwise null
      */
-    private void record(@Nullable MessageShape shape, String discriminator) {
+    private void record(
+            @Nullable MessageShape shape, String discriminator, @Nullable FieldShape value) {
         if (!isMap(peek())) {
             anyValue();
             return;
@@ -119,7 +105,13 @@ final class MessagePackReader {
         nest();
         out.beginObject();
         for (long left = count(); left > 0; left--) {
-            member(shape, discriminator, key());
+            var name = key();
+            if (value != null && name.equals(MessageShape.VALUE_NAME)) {
+                out.name(name);
+                field(value);
+            } else {
+                member(shape, discriminator, name);
+            }
         }
         out.endObject();
         depth--;

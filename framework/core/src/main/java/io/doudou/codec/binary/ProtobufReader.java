@@ -341,9 +341,8 @@ final class ProtobufReader {
     private void number(FieldShape field, int end) {
         switch (field.kind()) {
             case BOOL -> out.value(scan.varint(end) != 0);
-            case INT32 -> out.value(in32Bits(field, end));
+            case INT32, UINT32 -> out.value(in32Bits(field, end));
             case INT64, UINT64 -> out.value(scan.varint(end));
-            case UINT32 -> out.value(in32Bits(field, end));
             case SINT32 -> {
                 int value = (int) in32Bits(field, end);
                 out.value((long) ((value >>> 1) ^ -(value & 1)));

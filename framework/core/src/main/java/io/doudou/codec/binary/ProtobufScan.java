@@ -253,11 +253,7 @@ final class ProtobufScan {
     int fixed32(int to) {
         int from = at;
         advance(Integer.BYTES, to);
-        int value = 0;
-        for (int i = Integer.BYTES - 1; i >= 0; i--) {
-            value = (value << Byte.SIZE) | (in[from + i] & 0xFF);
-        }
-        return value;
+        return (int) ProtobufWire.INT.get(in, from);
     }
 
     long fixed64(int to) {

@@ -28,7 +28,6 @@ import java.util.stream.Collectors;
  */
 final class ToProtobufJson {
 
-    private static final String WELL_KNOWN = "google.protobuf.";
     private static final String FIELD_MASK = "google.protobuf.FieldMask";
     private static final Pattern UNDERSCORE = Pattern.compile("_([a-z])");
     private static final int NANO_DIGITS = 9;
@@ -213,7 +212,7 @@ final class ToProtobufJson {
     private void bareValue(MessageShape shape, Json node) {
         if (shape.name().equals(FIELD_MASK) && node instanceof Json.Elements(var paths)) {
             out.value(paths.stream().map(ToProtobufJson::path).collect(Collectors.joining(",")));
-        } else if (isExact && !shape.name().startsWith(WELL_KNOWN)) {
+        } else if (isExact && !shape.name().startsWith(WellKnownShapes.PREFIX)) {
             out.beginObject();
             out.name(shape.fields().getFirst().name());
             field(shape.fields().getFirst(), node);
