@@ -38,7 +38,6 @@ public final class FieldShape {
             FieldKind kind,
             Cardinality cardinality,
             String type,
-            boolean hasDefault,
             Map<String, MessageShape> messages,
             Map<String, EnumShape> enums) {
         this.number = number;
@@ -46,7 +45,7 @@ public final class FieldShape {
         this.kind = kind;
         this.cardinality = cardinality;
         this.type = type;
-        this.hasDefault = hasDefault;
+        this.hasDefault = false;
         this.isUnpacked = false;
         this.messages = messages;
         this.enums = enums;
@@ -69,10 +68,10 @@ public final class FieldShape {
 
     /** A map is a list of messages with a key and a value, as in protobuf. */
     private MessageShape entryShape(FieldKind keys) {
-        var key = new FieldShape(1, "key", keys, Cardinality.ONE, "", false, messages, enums);
-        var value = new FieldShape(2, "value", kind, Cardinality.ONE, type, false, messages, enums);
+        var key = new FieldShape(1, "key", keys, Cardinality.ONE, "", messages, enums);
+        var value = new FieldShape(2, "value", kind, Cardinality.ONE, type, messages, enums);
         return new MessageShape(
-                name + "Entry", MessageShape.Form.RECORD, "", List.of(key, value), false);
+                name + "Entry", MessageShape.Form.RECORD, "", List.of(key, value), false, false);
     }
 
     FieldShape withDefault() {

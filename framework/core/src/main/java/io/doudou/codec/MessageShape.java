@@ -59,15 +59,6 @@ public final class MessageShape {
             Form form,
             String discriminator,
             List<FieldShape> fields,
-            boolean isFromJava) {
-        this(name, form, discriminator, fields, isFromJava, false);
-    }
-
-    MessageShape(
-            String name,
-            Form form,
-            String discriminator,
-            List<FieldShape> fields,
             boolean isFromJava,
             boolean keepsUnknownFields) {
         this.keepsUnknownFields = keepsUnknownFields;

@@ -303,8 +303,7 @@ public final class ServiceShapes {
         }
 
         private Builder add(String name, FieldKind kind, Cardinality cardinality, String type) {
-            fields.add(
-                    new FieldShape(next++, name, kind, cardinality, type, false, messages, enums));
+            fields.add(new FieldShape(next++, name, kind, cardinality, type, messages, enums));
             return this;
         }
 
