@@ -172,14 +172,8 @@ final class MemberComparison {
                             ? Direction.BOTH
                             : direction(
                                     Limits.accepts(after, before), Limits.accepts(before, after));
-            breaks.accept(
-                    new Break(
-                            name(old),
-                            Attribute.LIMITS.change(old.attributes(), now.attributes()),
-                            "",
-                            direction,
-                            uses,
-                            match.location(now.name())));
+            var change = Attribute.LIMITS.change(old.attributes(), now.attributes());
+            report(old, now, change, "", direction, uses);
         }
     }
 
@@ -248,14 +242,8 @@ final class MemberComparison {
             report(now, now, change, "Choose another", Direction.NEW_READERS);
         } else if (match.before.attributes().containsKey(Attribute.CLOSED)
                 && !validatedUses(now).isEmpty()) {
-            breaks.accept(
-                    new Break(
-                            name(now),
-                            "is new in a record that refuses unknown members",
-                            "",
-                            Direction.OLD_READERS,
-                            validatedUses(now),
-                            match.location(now.name())));
+            var change = "is new in a record that refuses unknown members";
+            report(now, now, change, "", Direction.OLD_READERS, validatedUses(now));
         } else if (now.kind() == Member.Kind.FIELD) {
             addedField(now);
         }
@@ -302,45 +290,34 @@ final class MemberComparison {
     private void checkWriteBack(Member now) {
         var uses = all.usesInService(match);
         var reads = uses.stream().filter(use -> use.role() == Role.RESPONSE).toList();
-        uses.stream()
-                .filter(use -> use.role() == Role.REQUEST)
-                .filter(
-                        write ->
-                                reads.stream()
-                                        .anyMatch(
-                                                read ->
-                                                        !read.operation()
-                                                                .equals(write.operation())))
-                .findFirst()
-                .ifPresent(
-                        write -> {
-                            var change =
-                                    "is new, and is erased by a caller that reads the record"
-                                            + " without it and passes that to "
-                                            + write.operation();
-                            var remedy =
-                                    "Let %s keep the stored value when it is absent"
-                                            .formatted(write.operation());
-                            breaks.accept(
-                                    new Break(
-                                            name(now),
-                                            change,
-                                            remedy,
-                                            Direction.OLD_READERS,
-                                            reads,
-                                            match.location(now.name())));
-                        });
+        for (var use : uses) {
+            var operation = use.operation();
+            if (use.role() == Role.REQUEST
+                    && reads.stream().anyMatch(read -> !read.operation().equals(operation))) {
+                var change =
+                        "is new, and is erased by a caller that reads the record"
+                                + " without it and passes that to "
+                                + operation;
+                var remedy = "Let %s keep the stored value when it is absent".formatted(operation);
+                report(now, now, change, remedy, Direction.OLD_READERS, reads);
+                return;
+            }
+        }
     }
 
     private void report(Member old, Member now, String change, String remedy, Direction direction) {
+        report(old, now, change, remedy, direction, match.uses(old));
+    }
+
+    private void report(
+            Member old,
+            Member now,
+            String change,
+            String remedy,
+            Direction direction,
+            List<Use> uses) {
         breaks.accept(
-                new Break(
-                        name(old),
-                        change,
-                        remedy,
-                        direction,
-                        match.uses(old),
-                        match.location(now.name())));
+                new Break(name(old), change, remedy, direction, uses, match.location(now.name())));
     }
 
     private String name(Member member) {
