@@ -7,15 +7,15 @@ import io.doudou.codec.JsonWriter;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.fault.Fault;
 import io.doudou.protobuf.MessageForm;
+import io.doudou.protocol.Served;
 import io.doudou.stream.Source;
-import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -49,23 +49,15 @@ final class GrpcHealth {
     /** The interval of checks while a client watches the status. */
     private static final Duration WATCH_INTERVAL = Duration.ofSeconds(1);
 
-    /** Whether the program accepts requests; may block. */
-    @FunctionalInterface
-    interface Readiness {
-        boolean isServing() throws Exception;
-    }
-
-    private final Readiness readiness;
-    private final Supplier<Set<String>> services;
-    private final Ticker ticker;
+    private final Served application;
+    private final Supplier<Collection<String>> services;
 
     /**
      * @param services the full names of the services of this program
      */
-    GrpcHealth(Readiness readiness, Supplier<Set<String>> services, Ticker ticker) {
-        this.readiness = readiness;
+    GrpcHealth(Served application, Supplier<Collection<String>> services) {
+        this.application = application;
         this.services = services;
-        this.ticker = ticker;
     }
 
     Source<byte[]> check(Source<byte[]> requests) {
@@ -78,29 +70,15 @@ final class GrpcHealth {
 
     Source<byte[]> list(Source<byte[]> requests) {
         requests.close();
-        var status = status();
-        var all = new TreeMap<String, String>();
+        var status = Map.of("status", status());
+        var all = new TreeMap<String, Map<String, String>>();
         all.put("", status);
         services.get().forEach(service -> all.put(service, status));
-        return Source.of(List.of(JsonWriter.write(GrpcHealth::writeAll, all)));
-    }
-
-    private static void writeAll(JsonWriter out, Map<String, String> statuses) {
-        out.beginObject();
-        out.name("statuses");
-        out.map(statuses, GrpcHealth::write);
-        out.endObject();
-    }
-
-    private static void write(JsonWriter out, String status) {
-        out.beginObject();
-        out.name("status");
-        out.value(status);
-        out.endObject();
+        return Source.of(List.of(JsonWriter.write(JsonWriter::any, Map.of("statuses", all))));
     }
 
     private static byte[] response(String status) {
-        return JsonWriter.write(GrpcHealth::write, status);
+        return JsonWriter.write(JsonWriter::any, Map.of("status", status));
     }
 
     /** The status now, and again after each change. An unknown service stays unknown. */
@@ -115,14 +93,14 @@ final class GrpcHealth {
                             sink.put(response(status));
                         }
                         last = status;
-                        ticker.sleep(WATCH_INTERVAL);
+                        application.ticker().sleep(WATCH_INTERVAL);
                     }
                 });
     }
 
     private String status() {
         try {
-            return readiness.isServing() ? SERVING : NOT_SERVING;
+            return application.isReady() ? SERVING : NOT_SERVING;
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             return NOT_SERVING;

@@ -5,6 +5,7 @@ import io.doudou.codec.FieldKind;
 import io.doudou.codec.JsonParts;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.ServiceShapes;
+import io.doudou.fault.GrpcCode;
 import io.doudou.protobuf.Descriptors;
 import io.doudou.protobuf.MessageForm;
 import io.doudou.stream.Source;
@@ -25,9 +26,6 @@ import java.util.function.Supplier;
 final class GrpcReflection {
 
     static final String METHOD = "ServerReflection.ServerReflectionInfo";
-
-    private static final int NOT_FOUND = 5;
-    private static final int UNIMPLEMENTED = 12;
 
     /** Requests for extensions, which exist in proto2 only. */
     private static final List<String> EXTENSIONS =
@@ -136,45 +134,34 @@ final class GrpcReflection {
         } else if (request.text("listServices") != null) {
             writeServices(out);
         } else if (EXTENSIONS.stream().anyMatch(request::isSet)) {
-            writeError(out, NOT_FOUND, "there are no extensions");
+            writeError(out, GrpcCode.NOT_FOUND, "there are no extensions");
         } else {
-            writeError(out, UNIMPLEMENTED, "The request is empty.");
+            writeError(out, GrpcCode.UNIMPLEMENTED, "The request is empty.");
         }
         out.endObject();
     }
 
     private static void write(JsonWriter out, String name, byte @Nullable [] descriptor) {
         if (descriptor == null) {
-            writeError(out, NOT_FOUND, name);
+            writeError(out, GrpcCode.NOT_FOUND, name);
             return;
         }
         out.name("fileDescriptorResponse");
-        out.beginObject();
-        out.name("fileDescriptorProto");
-        out.list(List.of(Base64.getEncoder().encodeToString(descriptor)), JsonWriter::value);
-        out.endObject();
+        var encoded = Base64.getEncoder().encodeToString(descriptor);
+        out.any(Map.of("fileDescriptorProto", List.of(encoded)));
     }
 
     private void writeServices(JsonWriter out) {
         out.name("listServicesResponse");
-        out.beginObject();
-        out.name("service");
-        out.list(descriptors.get().services(), GrpcReflection::writeService);
-        out.endObject();
+        var services = descriptors.get().services().stream().map(name -> Map.of("name", name));
+        out.any(Map.of("service", services.toList()));
     }
 
-    private static void writeService(JsonWriter out, String name) {
-        out.beginObject();
-        out.name("name");
-        out.value(name);
-        out.endObject();
-    }
-
-    private static void writeError(JsonWriter out, int code, String message) {
+    private static void writeError(JsonWriter out, GrpcCode code, String message) {
         out.name("errorResponse");
         out.beginObject();
         out.name("errorCode");
-        out.value((long) code);
+        out.value((long) code.number());
         out.name("errorMessage");
         out.value(message);
         out.endObject();

@@ -14,7 +14,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
 
 /**
  * The services that tools expect of every gRPC server: {@code grpc.health.v1.Health} and {@code
@@ -36,11 +35,7 @@ final class GrpcServices {
 
     /** The methods of these services by path. */
     Map<String, Procedure> procedures() {
-        var health =
-                new GrpcHealth(
-                        application::isReady,
-                        () -> new TreeSet<>(descriptors().services()),
-                        application.ticker());
+        var health = new GrpcHealth(application, () -> descriptors().services());
         var all = new HashMap<String, Procedure>();
         add(all, "Health.Check", GrpcHealth.SHAPES, health::check);
         add(all, "Health.List", GrpcHealth.SHAPES, health::list);
