@@ -141,6 +141,10 @@ enum CallForm {
     static final String JSON = "application/json";
     static final String JSON_RPC_TYPE = "application/json-rpc";
     static final String PROTO_RPC_TYPE = "application/proto-rpc";
+
+    /** A value whose members all have their zero value, and the message that opens a stream. */
+    static final byte[] EMPTY_OBJECT = {'{', '}'};
+
     private static final byte[] NONE = new byte[0];
     private static final byte[] NO_ID = "null".getBytes(StandardCharsets.US_ASCII);
     private static final byte[] NO_SEQUENCE = new byte[Long.BYTES];
@@ -227,7 +231,7 @@ enum CallForm {
         out.name("id");
         out.raw(id);
         out.name("result");
-        out.raw(outcome.isFailed() ? new byte[] {'{', '}'} : outcome.content());
+        out.raw(outcome.isFailed() ? EMPTY_OBJECT : outcome.content());
         out.name("error");
         if (outcome.isFailed()) {
             out.value(outcome.error());

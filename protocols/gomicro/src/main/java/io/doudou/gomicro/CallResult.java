@@ -1,5 +1,6 @@
 package io.doudou.gomicro;
 
+import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.protobuf.MicroError;
 import io.doudou.protocol.Outcome;
@@ -38,6 +39,12 @@ record CallResult(String error, byte[] content, Map<String, String> headers) {
     /** Doudou clients find the fault's code in the problem document. */
     static CallResult failed(String service, Fault fault) {
         return failed(service, fault, new ProblemDocument(fault, "/", "").json());
+    }
+
+    /** The failure of a stream, in the name of the service that its opening message names. */
+    static CallResult failed(HeaderList opening, Fault fault) {
+        var service = MicroHeaders.get(opening, MicroHeaders.SERVICE);
+        return failed(service == null ? "" : service, fault);
     }
 
     static CallResult failed(String service, Fault fault, byte[] problem) {

@@ -17,8 +17,6 @@ import java.io.InterruptedIOException;
  */
 final class CallerValues implements Source<byte[]> {
 
-    private static final byte[] EMPTY_OBJECT = {'{', '}'};
-
     private final Incoming connection;
     private final HttpMessages messages;
     private final @Nullable StreamMessageCodec codec;
@@ -54,7 +52,7 @@ final class CallerValues implements Source<byte[]> {
                 return null;
             }
             return codec == null
-                    ? message.body().length == 0 ? EMPTY_OBJECT : message.body()
+                    ? message.body().length == 0 ? CallForm.EMPTY_OBJECT : message.body()
                     : codec.decode(message.body());
         } catch (InterruptedIOException interrupted) {
             throw new Cancelled("interrupted while messages are read", interrupted);

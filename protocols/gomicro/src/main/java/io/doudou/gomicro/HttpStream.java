@@ -2,11 +2,9 @@ package io.doudou.gomicro;
 
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
-import io.doudou.protobuf.MicroError;
 import io.doudou.protocol.CallMetadata;
 import io.doudou.protocol.Incoming;
 import io.doudou.protocol.Outcome;
-import io.doudou.protocol.ProblemDocument;
 import io.doudou.protocol.Reply;
 import io.doudou.protocol.Value;
 
@@ -20,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 final class HttpStream implements Reply.Takeover {
 
     private static final byte[] EMPTY = {};
-    private static final String JSON = "application/json";
 
     private final StreamCalls streams;
     private final HeaderList opening;
@@ -53,21 +50,19 @@ final class HttpStream implements Reply.Takeover {
 
     private byte[] message(byte[] json) {
         return codec == null
-                ? bytes(JSON, null, json)
+                ? bytes(CallForm.JSON, null, json)
                 : bytes(codec.contentType(), null, codec.result(json));
     }
 
     /** Doudou clients read the whole fault in the body. */
     private byte[] failed(Fault fault) {
-        var service = MicroHeaders.get(opening, MicroHeaders.SERVICE);
-        var error = MicroError.of(service == null ? "" : service, fault).json();
-        return last(error, new ProblemDocument(fault, "/", "").json());
+        return last(CallResult.failed(opening, fault));
     }
 
-    private byte[] last(String error, byte[] body) {
+    private byte[] last(CallResult failure) {
         return codec == null
-                ? bytes(JSON, error, body)
-                : bytes(codec.contentType(), error, codec.error(error, body));
+                ? bytes(CallForm.JSON, failure.error(), failure.content())
+                : bytes(codec.contentType(), failure.error(), codec.error(failure));
     }
 
     private byte[] bytes(String type, @Nullable String error, byte[] body) {
@@ -111,7 +106,7 @@ final class HttpStream implements Reply.Takeover {
             return switch (started.outcome()) {
                 case null -> {
                     isFailed = true;
-                    yield last(started.refusal().error(), started.refusal().content());
+                    yield last(started.refusal());
                 }
                 case Outcome.Done done -> {
                     var isFirst = !isSent;
@@ -132,7 +127,7 @@ final class HttpStream implements Reply.Takeover {
                     isFailed
                             ? EMPTY
                             : reason == null
-                                    ? last(MicroHeaders.END_OF_STREAM, EMPTY)
+                                    ? last(CallResult.failed(MicroHeaders.END_OF_STREAM))
                                     : failed(reason);
             return new Reply.End(last, HeaderList.of());
         }

@@ -26,8 +26,6 @@ import java.util.function.Function;
 /** Handles unary calls over HTTP or any transport. Thread-safe. */
 final class MicroCalls {
 
-    private static final byte[] OPENING = {'{', '}'};
-
     private final Served application;
     private final Codec jsonMapping;
 
@@ -205,7 +203,8 @@ final class MicroCalls {
      */
     Optional<StreamMessageCodec> stream(HeaderList opening, String scheme) {
         var form = CallForm.of(opening);
-        if (!(form.call(opening, OPENING, codecs()) instanceof CallForm.DecodedCall read)) {
+        if (!(form.call(opening, CallForm.EMPTY_OBJECT, codecs())
+                instanceof CallForm.DecodedCall read)) {
             return Optional.empty();
         }
         var called = withJsonMapping(opening, scheme, read);

@@ -29,8 +29,6 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class MicroClient implements Protocol.Client {
 
-    private static final byte[] EMPTY_OBJECT = {'{', '}'};
-
     /** The metadata key under which go-micro nodes name their server implementation. */
     private static final String SERVER = "server";
 
@@ -192,7 +190,7 @@ final class MicroClient implements Protocol.Client {
         try (stream) {
             var json = stream.next();
             return new Outcome.Done(
-                    HeaderList.of(), Value.json(json == null ? EMPTY_OBJECT : json));
+                    HeaderList.of(), Value.json(json == null ? CallForm.EMPTY_OBJECT : json));
         } catch (Fault refusal) {
             return new Outcome.Failed(HeaderList.of(), refusal);
         }

@@ -18,7 +18,6 @@ import java.util.OptionalLong;
 final class MicroServer implements Protocol.Server {
 
     private static final String REQUEST_ID = "X-Request-ID";
-    private static final byte[] OPENING = {'{', '}'};
 
     private final MicroCalls calls;
     private final StreamCalls streams;
@@ -117,7 +116,7 @@ final class MicroServer implements Protocol.Server {
         var form = CallForm.of(headers);
         if (!CallForm.isDefinitelyRpc(headers)
                 || MicroHeaders.isOwnJson(headers, "http")
-                || !(form.call(headers, OPENING, calls.codecs())
+                || !(form.call(headers, CallForm.EMPTY_OBJECT, calls.codecs())
                         instanceof CallForm.DecodedCall called)) {
             return Reply.problem(refusal);
         }

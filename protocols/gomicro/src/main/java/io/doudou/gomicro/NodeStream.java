@@ -21,9 +21,6 @@ import java.io.IOException;
  */
 final class NodeStream implements Source<byte[]> {
 
-    /** The message that only opens a stream. */
-    private static final byte[] OPENING = {'{', '}'};
-
     /** The error of go-micro handlers that return the EOF from reading their input. */
     private static final String EOF_ERROR = "EOF";
 
@@ -70,7 +67,7 @@ final class NodeStream implements Source<byte[]> {
     /** Opens the stream, and sends the argument or starts sending the values. */
     void begin() throws IOException {
         var isJson = form.contentType().equals("application/json");
-        messages.sendOpening(isJson ? OPENING : new byte[0]);
+        messages.sendOpening(isJson ? CallForm.EMPTY_OBJECT : new byte[0]);
         if (call.isSending()) {
             var scope = CallScope.current();
             var values = call.values();

@@ -19,8 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class StreamCalls {
 
-    private static final byte[] EMPTY_OBJECT = {'{', '}'};
-
     private final MicroCalls calls;
 
     StreamCalls(MicroCalls calls) {
@@ -43,7 +41,7 @@ final class StreamCalls {
             Call call,
             Source<byte[]> values)
             throws Exception {
-        return switch (CallForm.of(opening).call(opening, EMPTY_OBJECT, calls.codecs())) {
+        return switch (CallForm.of(opening).call(opening, CallForm.EMPTY_OBJECT, calls.codecs())) {
             case CallForm.DecodedCall called -> begin(opening, codec, called, call, values);
             case CallForm.Refused refused -> refused(refused);
         };
@@ -77,7 +75,7 @@ final class StreamCalls {
 
             var withMetadata = call.with(CallMetadata.of(opening));
             var outcome = procedure.call(withArgument(procedure, withMetadata, values));
-            return new StreamStart(CallResult.done(EMPTY_OBJECT), outcome);
+            return new StreamStart(CallResult.done(CallForm.EMPTY_OBJECT), outcome);
         } catch (Fault refusal) {
             return new StreamStart(CallResult.failed(procedure.service(), refusal), null);
         }
@@ -90,7 +88,7 @@ final class StreamCalls {
         // Closed after the first value: further ones are not needed.
         try (values) {
             var first = values.next();
-            return call.with(Value.json(first == null ? EMPTY_OBJECT : first));
+            return call.with(Value.json(first == null ? CallForm.EMPTY_OBJECT : first));
         }
     }
 }

@@ -17,11 +17,6 @@ import java.util.Optional;
  */
 final class StreamMessageCodec {
 
-    private static final byte[] EMPTY = {};
-
-    /** A value whose members all have their zero value. */
-    private static final byte[] EMPTY_OBJECT = {'{', '}'};
-
     private final CallForm form;
     private final HeaderList opening;
     private final Codecs codecs;
@@ -91,7 +86,7 @@ final class StreamMessageCodec {
 
     private byte[] json(CallForm.DecodedCall called) {
         if (called.form().isJson()) {
-            return called.message().length == 0 ? EMPTY_OBJECT : called.message();
+            return called.message().length == 0 ? CallForm.EMPTY_OBJECT : called.message();
         }
         try {
             return called.form()
@@ -120,8 +115,8 @@ final class StreamMessageCodec {
     }
 
     /** Encodes the error message that ends the stream. */
-    byte[] error(String error, byte[] problem) {
-        return enveloped(new CallResult(error, form == CallForm.HEADERS ? problem : EMPTY));
+    byte[] error(CallResult failure) {
+        return enveloped(form == CallForm.HEADERS ? failure : CallResult.failed(failure.error()));
     }
 
     private byte[] enveloped(CallResult outcome) {

@@ -3,9 +3,7 @@ package io.doudou.gomicro;
 import io.doudou.broker.Message;
 import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
-import io.doudou.protobuf.MicroError;
 import io.doudou.protocol.Outcome;
-import io.doudou.protocol.ProblemDocument;
 import io.doudou.protocol.Value;
 import io.doudou.stream.Source;
 import io.doudou.transport.Conversation;
@@ -46,7 +44,7 @@ final class TransportStream {
         }
         try {
             switch (started.outcome()) {
-                case null -> sendError(started.refusal().error(), started.refusal().content());
+                case null -> sendError(started.refusal());
                 case Outcome.Done done -> sendValue(done.value().json());
                 case Outcome.Streaming streaming -> sendAll(streaming.values());
                 case Outcome.Failed failed -> fail(failed.fault());
@@ -85,10 +83,7 @@ final class TransportStream {
     /** An interrupt means that the caller is gone or the server is stopping. */
     private void fail(Fault failure) {
         var fault = Thread.interrupted() ? stopping() : failure;
-        var service = MicroHeaders.get(opening, MicroHeaders.SERVICE);
-        sendError(
-                MicroError.of(service == null ? "" : service, fault).json(),
-                new ProblemDocument(fault, "/", "").json());
+        sendError(CallResult.failed(opening, fault));
     }
 
     private static Fault stopping() {
@@ -96,9 +91,9 @@ final class TransportStream {
     }
 
     /** Doudou clients read the whole fault in the body. */
-    private void sendError(String error, byte[] problem) {
-        var body = codec == null ? problem : codec.error(error, problem);
-        caller.send(Message.of(Map.of(MicroHeaders.ERROR, error), body));
+    private void sendError(CallResult failure) {
+        var body = codec == null ? failure.content() : codec.error(failure);
+        caller.send(Message.of(Map.of(MicroHeaders.ERROR, failure.error()), body));
     }
 
     /** The values that the caller streams, as JSON. */
