@@ -68,7 +68,7 @@ final class SocketCall implements Reply.Takeover {
     private final Limits limits;
     private final Ticker ticker;
     private final CompletableFuture<Reply> accepted = new CompletableFuture<>();
-    private final Inbox inbox = new Inbox(() -> accepted.complete(new Reply.TakingOver(this)));
+    private final Inbox inbox = new Inbox(this::accept);
     private final Outbox outbox = new Outbox();
     private volatile @Nullable Thread callThread;
     private volatile @Nullable Source<byte[]> values;
