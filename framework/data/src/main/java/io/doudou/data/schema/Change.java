@@ -16,8 +16,4 @@ public record Change(String words, List<String> sql) {
     public Change {
         sql = List.copyOf(sql);
     }
-
-    static Change of(String words, String... sql) {
-        return new Change(words, List.of(sql));
-    }
 }

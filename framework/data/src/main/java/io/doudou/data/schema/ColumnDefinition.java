@@ -21,10 +21,6 @@ public record ColumnDefinition(
         String onUpdate,
         String comment) {
 
-    ColumnDefinition withComment(String other) {
-        return new ColumnDefinition(name, type, nullable, generated, fallback, onUpdate, other);
-    }
-
     ColumnDefinition withType(String other) {
         return new ColumnDefinition(name, other, nullable, generated, fallback, onUpdate, comment);
     }

@@ -23,10 +23,6 @@ record ColumnDetails(
         others = List.copyOf(others);
     }
 
-    static ColumnDetails plain(ColumnDefinition definition) {
-        return new ColumnDetails(definition, "", "", "", List.of());
-    }
-
     String name() {
         return definition.name();
     }

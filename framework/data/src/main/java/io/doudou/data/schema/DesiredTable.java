@@ -43,10 +43,6 @@ final class DesiredTable {
                         false);
     }
 
-    static TableDefinition table(Dialect dialect, RecordDescription record) {
-        return new DesiredTable(dialect, record).details().definition();
-    }
-
     RecordDescription record() {
         return record;
     }

@@ -13,16 +13,23 @@ record TemporaryTables(Catalog catalog) {
     private static final String NAME = "doudou_sketch";
 
     /** The columns and checks of a table, in their order, as the database spells them. */
-    TableDefinition of(TableDefinition wanted) throws SQLException {
-        var columns = wanted.columns().stream().map(ColumnDetails::plain).toList();
-        var sketch = sketch(columns, wanted.key(), wanted.checks(), "");
-        return with(sketch, () -> catalog.read(NAME).orElseThrow());
-    }
-
-    /** As {@link #of(TableDefinition)}, with all details. */
     TableDetails of(TableDetails wanted) throws SQLException {
-        var sketch = sketch(wanted.columns(), wanted.key(), wanted.checks(), wanted.collation());
-        return with(sketch, () -> catalog.inspect(NAME).orElseThrow());
+        var ddl = new Ddl(catalog.dialect());
+        var create = ddl.createTemporary(sketch(wanted));
+        if (catalog.dialect() == Dialect.POSTGRES) {
+            // A pooler such as PgBouncer keeps to one server connection only within a transaction.
+            return catalog.rolledBack(
+                    () -> {
+                        catalog.execute(create);
+                        return catalog.inspect(NAME).orElseThrow();
+                    });
+        }
+        catalog.execute(create);
+        try {
+            return catalog.inspect(NAME).orElseThrow();
+        } finally {
+            catalog.execute(ddl.dropTable(NAME));
+        }
     }
 
     /** The name of the nth check; some databases require names to be unique across tables. */
@@ -30,21 +37,17 @@ record TemporaryTables(Catalog catalog) {
         return String.format(Locale.ROOT, "sketch_%05d", index);
     }
 
-    private TableDetails sketch(
-            List<ColumnDetails> columns,
-            List<String> key,
-            List<CheckDefinition> checks,
-            String collation) {
+    private TableDetails sketch(TableDetails wanted) {
         var numbered = new ArrayList<CheckDefinition>();
-        for (var check : checks) {
+        for (var check : wanted.checks()) {
             numbered.add(new CheckDefinition(checkName(numbered.size()), check.condition()));
         }
         return new TableDetails(
                 NAME,
                 "",
-                collation,
-                columns,
-                key(columns, key),
+                wanted.collation(),
+                wanted.columns(),
+                key(wanted.columns(), wanted.key()),
                 List.of(),
                 List.of(),
                 numbered,
@@ -63,23 +66,5 @@ record TemporaryTables(Catalog catalog) {
                                         || column.type().matches("(?is).*\\bauto_increment\\b.*"))
                 .map(ColumnDetails::name)
                 .toList();
-    }
-
-    private <T> T with(TableDetails sketch, Catalog.Work<T> read) throws SQLException {
-        var ddl = new Ddl(catalog.dialect());
-        if (catalog.dialect() == Dialect.POSTGRES) {
-            // A pooler such as PgBouncer keeps to one server connection only within a transaction.
-            return catalog.rolledBack(
-                    () -> {
-                        catalog.execute(ddl.createTemporary(sketch));
-                        return read.run();
-                    });
-        }
-        catalog.execute(ddl.createTemporary(sketch));
-        try {
-            return read.run();
-        } finally {
-            catalog.execute(ddl.dropTable(NAME));
-        }
     }
 }
