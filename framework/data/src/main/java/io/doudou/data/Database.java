@@ -108,7 +108,7 @@ public final class Database implements Resource {
         this.silence = new SilenceWatch(driver, this::renewPool, workers, ticker);
         this.failover = new FailoverWatch(driver, this::renewPool, workers, ticker);
         driver.observe(this::watch);
-        var connector = new RetryingConnector(driver, ticker);
+        var connector = new RetryingConnector(driver.plain(), driver::getConnection, ticker);
         this.pool = pool(connector, dialect, connectionsMax, timeout, taken);
         this.userRotation = new UserRotation(driver, pool, ticker);
     }
@@ -604,7 +604,7 @@ public final class Database implements Resource {
     }
 
     void ping() throws SQLException {
-        var refusal = driver.refusedLogin();
+        var refusal = driver.login().refusal();
         if (refusal.isPresent() && pool.isEmpty()) {
             // The check would time out before the pool does, and hide the cause.
             throw refusal.get();

@@ -7,25 +7,21 @@ import io.doudou.data.socket.WatchedSockets;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.PrintWriter;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.net.NoRouteToHostException;
 import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.sql.SQLFeatureNotSupportedException;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
 /** Opens connections with the JDBC driver, and adapts them to the server that responds. */
-final class DriverSource implements DataSource {
+final class DriverSource {
 
     private static final Logger LOG = System.getLogger(DriverSource.class.getName());
 
@@ -44,14 +40,10 @@ final class DriverSource implements DataSource {
     private boolean isRecovered;
 
     DriverSource(DatabaseAddress address) {
-        this(address, () -> address);
+        this(address, () -> address, null);
     }
 
     /** Asks {@code current} for the login of each connection, unless the database is in memory. */
-    DriverSource(DatabaseAddress address, Supplier<DatabaseAddress> current) {
-        this(address, current, null);
-    }
-
     DriverSource(
             DatabaseAddress address,
             Supplier<DatabaseAddress> current,
@@ -101,8 +93,7 @@ final class DriverSource implements DataSource {
         }
     }
 
-    @Override
-    public Connection getConnection() throws SQLException {
+    Connection getConnection() throws SQLException {
         if (sqlite != null) {
             return sqlite.open(this::connect);
         }
@@ -189,7 +180,7 @@ final class DriverSource implements DataSource {
             return (at.equals(address) ? driver : driver(at)).getConnection();
         } catch (SQLException failure) {
             boolean isSilence =
-                    Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
+                    Failures.causes(failure)
                             .anyMatch(
                                     cause ->
                                             cause instanceof SocketTimeoutException
@@ -206,54 +197,14 @@ final class DriverSource implements DataSource {
         return login;
     }
 
-    /** Why the last attempt failed, if the server refused its login. */
-    Optional<SQLException> refusedLogin() {
-        return login.refusal();
-    }
-
     /** Whether a connection has led to a {@linkplain PostgresPooler pooler}. */
     boolean isBehindPooler() {
         return isBehindPooler;
     }
 
-    @Override
-    public Connection getConnection(String user, String password) throws SQLException {
-        throw new SQLFeatureNotSupportedException("the credentials are those of the settings");
-    }
-
-    @Override
-    public PrintWriter getLogWriter() throws SQLException {
-        return driver.getLogWriter();
-    }
-
-    @Override
-    public void setLogWriter(PrintWriter writer) throws SQLException {
-        driver.setLogWriter(writer);
-    }
-
-    @Override
-    public int getLoginTimeout() throws SQLException {
-        return driver.getLoginTimeout();
-    }
-
-    @Override
-    public void setLoginTimeout(int seconds) throws SQLException {
-        driver.setLoginTimeout(seconds);
-    }
-
-    @Override
-    public java.util.logging.Logger getParentLogger() throws SQLFeatureNotSupportedException {
-        return driver.getParentLogger();
-    }
-
-    @Override
-    public <T> T unwrap(Class<T> type) throws SQLException {
-        return driver.unwrap(type);
-    }
-
-    @Override
-    public boolean isWrapperFor(Class<?> type) throws SQLException {
-        return driver.isWrapperFor(type);
+    /** The driver's own source, whose connections are not adapted. */
+    DataSource plain() {
+        return driver;
     }
 
     /** A new connection to a server, with its two ends as far as they are known. */

@@ -131,6 +131,11 @@ final class Failures {
                 .limit(CHAIN_MAX);
     }
 
+    /** The cause of a failure, the cause of that, and so on. */
+    static Stream<Throwable> causes(Throwable failure) {
+        return Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause);
+    }
+
     /** Whether it is a deadlock or a serialization failure, which only a new attempt can mend. */
     static boolean isTransactionRollback(SQLException failure) {
         // MySQL's driver gives a lock timeout the SQL state of a deadlock.

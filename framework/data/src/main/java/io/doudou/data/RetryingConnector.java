@@ -13,9 +13,7 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 import javax.sql.DataSource;
 
@@ -36,13 +34,19 @@ final class RetryingConnector implements DataSource {
     private static final String NOT_READY = "57P03";
 
     private final DataSource driver;
+    private final Database.Work<Connection, SQLException> open;
     private final Ticker ticker;
 
     private volatile @Nullable SQLException outage;
     private volatile boolean stopped;
 
-    RetryingConnector(DataSource driver, Ticker ticker) {
+    /**
+     * Connects with {@code open}; the driver gets the pool's settings, such as the login timeout.
+     */
+    RetryingConnector(
+            DataSource driver, Database.Work<Connection, SQLException> open, Ticker ticker) {
         this.driver = driver;
+        this.open = open;
         this.ticker = ticker;
     }
 
@@ -51,7 +55,7 @@ final class RetryingConnector implements DataSource {
         try {
             while (true) {
                 try {
-                    var connection = driver.getConnection();
+                    var connection = open.call();
                     if (outage != null) {
                         LOG.log(Level.INFO, "the database is back");
                     }
@@ -84,7 +88,7 @@ final class RetryingConnector implements DataSource {
     private static boolean isOutage(SQLException failure) {
         return NOT_READY.equals(failure.getSQLState())
                 || failure instanceof DriverSource.NoResponse
-                || Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
+                || Failures.causes(failure)
                         .anyMatch(
                                 cause ->
                                         cause instanceof SocketException

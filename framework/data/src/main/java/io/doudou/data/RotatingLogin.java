@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.data.MariaDbTls.Connector;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger;
@@ -33,11 +35,6 @@ final class RotatingLogin {
     private final AtomicReference<String> lastWarning = new AtomicReference<>("");
     private volatile DatabaseAddress working;
     private volatile @Nullable SQLException refusal;
-
-    /** Opens one connection. */
-    interface Connector {
-        Connection open(DatabaseAddress address) throws SQLException;
-    }
 
     /** Begins with an address; {@code settings} reads it again. */
     RotatingLogin(DatabaseAddress first, Supplier<DatabaseAddress> settings) {
@@ -84,7 +81,7 @@ final class RotatingLogin {
 
     private Connection logIn(DatabaseAddress address, Connector connector) throws SQLException {
         try {
-            var connection = connector.open(address);
+            var connection = connector.connect(address);
             if (!address.equals(working)) {
                 LOG.log(Level.INFO, "new connections to the database use the changed login");
                 lastWarning.set("");

@@ -13,9 +13,7 @@ import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /**
  * One transaction on a borrowed connection, whichever API began it. Confined to one thread.
@@ -429,7 +427,7 @@ final class Session {
     private RuntimeException unwrapped(RuntimeException failure) {
         var reason = abortion == null ? null : abortion.get();
         boolean isOfDatabase =
-                Stream.iterate(failure.getCause(), Objects::nonNull, Throwable::getCause)
+                Failures.causes(failure)
                         .limit(CAUSES_MAX)
                         .anyMatch(
                                 each -> each instanceof SQLException || each instanceof Cancelled);

@@ -53,6 +53,6 @@ class RetryingConnectorTest {
 
     private RetryingConnector to(String url) {
         var driver = new DriverDataSource(url, null, new Properties(), null, null);
-        return new RetryingConnector(driver, ticker);
+        return new RetryingConnector(driver, driver::getConnection, ticker);
     }
 }
