@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.data.sql.Jdbc;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Optional;
@@ -114,11 +116,13 @@ record Backend(
         if (dialect != Dialect.POSTGRES) {
             // MySQL's proxies send a statement to any of several servers.
             return isShared
-                    || exists(other, "select 1" + MYSQL_ROW + " and " + MYSQL_WORKS, id, client);
+                    || Jdbc.exists(
+                            other, "select 1" + MYSQL_ROW + " and " + MYSQL_WORKS, id, client);
         }
         return isShared
-                ? exists(other, POSTGRES_LONG_TRANSACTIONS + " and " + POSTGRES_WORKS)
-                : exists(other, "select 1" + POSTGRES_ROW + " and " + POSTGRES_WORKS, id, client);
+                ? Jdbc.exists(other, POSTGRES_LONG_TRANSACTIONS + " and " + POSTGRES_WORKS)
+                : Jdbc.exists(
+                        other, "select 1" + POSTGRES_ROW + " and " + POSTGRES_WORKS, id, client);
     }
 
     /**
@@ -129,23 +133,9 @@ record Backend(
             return;
         }
         if (dialect == Dialect.POSTGRES) {
-            exists(other, "select pg_terminate_backend(pid)" + POSTGRES_ROW, id, client);
-        } else if (exists(other, "select 1" + MYSQL_ROW, id, client)) {
-            try (var statement = other.createStatement()) {
-                statement.execute("kill " + id);
-            }
-        }
-    }
-
-    private static boolean exists(Connection connection, String sql, Object... values)
-            throws SQLException {
-        try (var query = connection.prepareStatement(sql)) {
-            for (int i = 0; i < values.length; i++) {
-                query.setObject(i + 1, values[i]);
-            }
-            try (var rows = query.executeQuery()) {
-                return rows.next();
-            }
+            Jdbc.exists(other, "select pg_terminate_backend(pid)" + POSTGRES_ROW, id, client);
+        } else if (Jdbc.exists(other, "select 1" + MYSQL_ROW, id, client)) {
+            Jdbc.execute(other, "kill " + id);
         }
     }
 }

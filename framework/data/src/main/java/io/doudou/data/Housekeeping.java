@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.data.Transaction.Isolation;
+import io.doudou.data.sql.Jdbc;
 
 import java.util.Map;
 import java.util.Objects;
@@ -97,12 +98,7 @@ public final class Housekeeping {
 
     private static void execute(Database database, Optional<String> sql) {
         if (sql.isPresent()) {
-            database.direct(
-                    connection -> {
-                        try (var statement = connection.createStatement()) {
-                            return statement.execute(sql.get());
-                        }
-                    });
+            database.direct(connection -> Jdbc.execute(connection, sql.get()));
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.data.sql.Jdbc;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 
@@ -73,25 +75,13 @@ record KeySequence(Database database, TableSql sql, Column<?> column) {
 
     private boolean isBehindInH2(Connection connection, long key) throws SQLException {
         int dot = sql.name().lastIndexOf('.');
-        try (var statement = connection.prepareStatement(H2_IS_BEHIND)) {
-            statement.setString(1, sql.name().substring(0, Math.max(0, dot)));
-            statement.setString(2, sql.name().substring(dot + 1));
-            statement.setString(3, column.name());
-            statement.setLong(4, key);
-            statement.setLong(5, key);
-            try (var found = statement.executeQuery()) {
-                return found.next();
-            }
-        }
+        var schema = sql.name().substring(0, Math.max(0, dot));
+        var table = sql.name().substring(dot + 1);
+        return Jdbc.exists(connection, H2_IS_BEHIND, schema, table, column.name(), key, key);
     }
 
     private void execute(String text) {
-        database.direct(
-                connection -> {
-                    try (var statement = connection.createStatement()) {
-                        return statement.execute(text);
-                    }
-                });
+        database.direct(connection -> Jdbc.execute(connection, text));
     }
 
     private static String literal(String text) {

@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.data.sql.Jdbc;
+
 import java.sql.Connection;
 import java.sql.SQLException;
 
@@ -43,10 +45,7 @@ final class LeftTransactions {
     }
 
     private static boolean isInTransactionOnMariaDb(Connection driver) throws SQLException {
-        try (var statement = driver.createStatement();
-                var state = statement.executeQuery("select @@in_transaction")) {
-            return state.next() && state.getBoolean(1);
-        }
+        return Jdbc.number(driver, "select @@in_transaction") != 0;
     }
 
     /** MySQL has no such variable, but forgets a savepoint outside a transaction. */

@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.data.sql.Jdbc;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.Connection;
@@ -54,16 +56,11 @@ final class LockWait {
 
     private long read() throws SQLException {
         var query = dialect == Dialect.H2 ? "select lock_timeout()" : "pragma busy_timeout";
-        try (var statement = ConnectionProxy.target(connection).createStatement();
-                var timeout = statement.executeQuery(query)) {
-            return timeout.next() ? timeout.getLong(1) : 0;
-        }
+        return Jdbc.number(ConnectionProxy.target(connection), query);
     }
 
     private void write(long millis) throws SQLException {
         var command = dialect == Dialect.H2 ? "set lock_timeout " : "pragma busy_timeout = ";
-        try (var statement = ConnectionProxy.target(connection).createStatement()) {
-            statement.execute(command + millis);
-        }
+        Jdbc.execute(ConnectionProxy.target(connection), command + millis);
     }
 }

@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.data.sql.Jdbc;
+
 import java.lang.reflect.Method;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -96,9 +98,7 @@ final class PostgresDriver {
         } catch (ReflectiveOperationException hidden) {
             // The server knows it too, for the price of a round trip.
         }
-        try (var statement = driver.createStatement()) {
-            statement.execute("select 1");
-            return false;
-        }
+        Jdbc.execute(driver, "select 1");
+        return false;
     }
 }

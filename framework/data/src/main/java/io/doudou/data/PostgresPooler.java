@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import io.doudou.data.Transaction.Isolation;
+import io.doudou.data.sql.Jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -41,17 +42,12 @@ final class PostgresPooler {
     }
 
     private static int serverProcess(Connection connection) throws SQLException {
-        try (var statement = connection.createStatement();
-                var row = statement.executeQuery("select pg_backend_pid()")) {
-            row.next();
-            return row.getInt(1);
-        }
+        return (int) Jdbc.number(connection, "select pg_backend_pid()");
     }
 
     /** Sets the level of the transaction that begins. The driver would set that of the session. */
     static void isolate(Connection connection, Isolation level) throws SQLException {
-        try (var statement = connection.createStatement()) {
-            statement.execute("set transaction isolation level " + level.name().replace('_', ' '));
-        }
+        Jdbc.execute(
+                connection, "set transaction isolation level " + level.name().replace('_', ' '));
     }
 }

@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.data.sql.Jdbc;
+
 import org.jooq.Field;
 import org.jooq.OrderField;
 import org.jooq.SortField;
@@ -97,10 +99,6 @@ final class SortLength {
     }
 
     private static long bytes(Connection connection) throws SQLException {
-        try (var statement = connection.createStatement();
-                var setting = statement.executeQuery("select @@max_sort_length")) {
-            setting.next();
-            return setting.getLong(1);
-        }
+        return Jdbc.number(connection, "select @@max_sort_length");
     }
 }

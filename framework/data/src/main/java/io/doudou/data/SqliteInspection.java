@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import io.doudou.data.Column.Trait;
+import io.doudou.data.sql.Jdbc;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -97,20 +98,20 @@ final class SqliteInspection {
 
     private void inspect(Connection connection, TableSql table) throws SQLException {
         var name = table.name().substring(table.name().lastIndexOf('.') + 1);
-        if (!choosesForeignKeys && finds(connection, FOREIGN_KEYS_IGNORED, name)) {
+        if (!choosesForeignKeys && Jdbc.exists(connection, FOREIGN_KEYS_IGNORED, name)) {
             warnings.warn(
                     "SQLite neither checks nor cascades the foreign keys from and to %s: add foreign_keys=true to the URL, or foreign_keys=false to accept that"
                             .formatted(name));
         }
         for (var column : table.columns()) {
-            if (column.is(Trait.GENERATED) && finds(connection, KEYS_REUSED, name)) {
+            if (column.is(Trait.GENERATED) && Jdbc.exists(connection, KEYS_REUSED, name)) {
                 warnings.warn(
                         "SQLite reuses the keys of deleted rows of %s, so an outdated record can change another row: copy the table in a migration to one with autoincrement"
                                 .formatted(name));
             }
             var spelling = SPELLINGS.get(column.type());
             if (spelling != null
-                    && (finds(connection, FILLED_BY_SQLITE, name, column.name())
+                    && (Jdbc.exists(connection, FILLED_BY_SQLITE, name, column.name())
                             || hasOtherSpelling(connection, table, column, spelling))) {
                 warnings.warn(
                         "%s.%s gets times in another format than the DAO writes, and SQLite compares them as texts, so conditions miss rows: let only the DAO fill the column and update its rows once, or declare it as a String"
@@ -136,22 +137,10 @@ final class SqliteInspection {
                                     table.quoted(key),
                                     direction,
                                     SAMPLED_ROWS);
-            if (finds(connection, query, spelling)) {
+            if (Jdbc.exists(connection, query, spelling)) {
                 return true;
             }
         }
         return false;
-    }
-
-    private static boolean finds(Connection connection, String query, String... values)
-            throws SQLException {
-        try (var statement = connection.prepareStatement(query)) {
-            for (int i = 0; i < values.length; i++) {
-                statement.setString(i + 1, values[i]);
-            }
-            try (var found = statement.executeQuery()) {
-                return found.next();
-            }
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import io.doudou.data.sql.Jdbc;
 import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
@@ -131,9 +132,7 @@ final class SqliteWaits {
 
     private void removeHandler() throws SQLException {
         if (hasHandler) {
-            try (var statement = driver.createStatement()) {
-                statement.execute("pragma busy_timeout = " + timeoutMillis);
-            }
+            Jdbc.execute(driver, "pragma busy_timeout = " + timeoutMillis);
             hasHandler = false;
         }
     }

@@ -5,6 +5,8 @@ import static java.util.Objects.requireNonNullElse;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
+import io.doudou.data.sql.Jdbc;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger;
@@ -129,9 +131,7 @@ record TakenSource(
     /** Runs the pool's first statement on a new connection. */
     void initialize(Connection connection) throws SQLException {
         if (pool != null && pool.getConnectionInitSql() != null) {
-            try (var statement = connection.createStatement()) {
-                statement.execute(pool.getConnectionInitSql());
-            }
+            Jdbc.execute(connection, pool.getConnectionInitSql());
         }
     }
 

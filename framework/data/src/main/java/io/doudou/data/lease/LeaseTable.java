@@ -9,6 +9,7 @@ import io.doudou.data.TransactionConflict;
 import io.doudou.data.schema.RecordDescription;
 import io.doudou.data.schema.RecordDescription.Column;
 import io.doudou.data.schema.Tables;
+import io.doudou.data.sql.Jdbc;
 import io.doudou.health.Resource;
 import io.doudou.job.lease.Lease;
 import io.doudou.job.lease.LeaseStore;
@@ -93,15 +94,9 @@ final class LeaseTable implements LeaseStore, Resource {
         var sql =
                 "select `holder`, `active_at`, `held_until`, %s from `doudou_lease` where `job` = ?"
                         .formatted(now());
-        return jdbc(
-                connection -> {
-                    try (var query = connection.prepareStatement(quoted(sql))) {
-                        query.setString(1, name);
-                        try (var row = query.executeQuery()) {
-                            return row.next() ? Optional.of(reading(row)) : Optional.empty();
-                        }
-                    }
-                });
+        var rows =
+                jdbc(connection -> Jdbc.query(connection, quoted(sql), LeaseTable::reading, name));
+        return rows.stream().findFirst();
     }
 
     /** The database's time in Unix milliseconds, rounded down. */
@@ -150,15 +145,7 @@ final class LeaseTable implements LeaseStore, Resource {
     }
 
     private int execute(String sql, Object... values) {
-        return jdbc(
-                connection -> {
-                    try (var statement = connection.prepareStatement(quoted(sql))) {
-                        for (int i = 0; i < values.length; i++) {
-                            statement.setObject(i + 1, values[i]);
-                        }
-                        return statement.executeUpdate();
-                    }
-                });
+        return jdbc(connection -> Jdbc.update(connection, quoted(sql), values));
     }
 
     private <T> T jdbc(Database.Statement<T> work) {

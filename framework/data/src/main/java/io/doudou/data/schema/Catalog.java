@@ -2,11 +2,10 @@ package io.doudou.data.schema;
 
 import io.doudou.api.Internal;
 import io.doudou.data.Dialect;
+import io.doudou.data.sql.Jdbc;
 
 import java.sql.Connection;
-import java.sql.ResultSet;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -161,37 +160,18 @@ public abstract sealed class Catalog
     }
 
     final void execute(String sql) throws SQLException {
-        try (var statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        Jdbc.execute(connection, sql);
     }
 
-    /** All rows of a query with these texts as its parameters. */
-    final <T> List<T> query(String sql, CatalogRowMapper<T> mapper, String... parameters)
+    /** All rows of a query with these parameters. */
+    final <T> List<T> query(String sql, Jdbc.RowReader<T> reader, Object... parameters)
             throws SQLException {
-        try (var statement = connection.prepareStatement(sql)) {
-            for (int i = 0; i < parameters.length; i++) {
-                statement.setString(i + 1, parameters[i]);
-            }
-            try (var rows = statement.executeQuery()) {
-                var all = new ArrayList<T>();
-                while (rows.next()) {
-                    all.add(mapper.of(rows));
-                }
-                return all;
-            }
-        }
+        return Jdbc.query(connection, sql, reader, parameters);
     }
 
     /** Statements on the catalog's connection. */
     @FunctionalInterface
     interface Work<T> {
         T run() throws SQLException;
-    }
-
-    /** Reads one row. */
-    @FunctionalInterface
-    interface CatalogRowMapper<T> {
-        T of(ResultSet row) throws SQLException;
     }
 }

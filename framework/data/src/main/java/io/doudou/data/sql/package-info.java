@@ -1,4 +1,4 @@
-/** The tokens of SQL, for this module and the command line. */
+/** Scans and runs SQL, for this module and the command line. */
 @NullMarked
 package io.doudou.data.sql;
 
