@@ -28,4 +28,13 @@ public abstract class Cells {
     public void set(Column<Long> column, long value) throws SQLException {
         set(column, (Long) value);
     }
+
+    /** Takes the values of a record; only for cells that pass nothing to the driver. */
+    final <R> void gather(Dao<R, ?> dao, R row) {
+        try {
+            dao.write(row, this);
+        } catch (SQLException impossible) {
+            throw new AssertionError("nothing is sent here", impossible);
+        }
+    }
 }

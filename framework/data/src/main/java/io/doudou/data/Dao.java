@@ -320,7 +320,7 @@ public abstract class Dao<R, K> {
                     new ByCondition<>(
                             search,
                             new RowPages<>(search, sql.columns()),
-                            new RowChanges<>(database, table, sql, plain, this::write));
+                            new RowChanges<>(database, table, sql, plain, this));
             byCondition = current;
         }
         return current;

@@ -29,13 +29,9 @@ final class JsonUpdate extends Cells {
                 && !column.is(Trait.NOT_UPDATED);
     }
 
-    static <R> JsonUpdate of(RowChanges.RowWriter<R> writer, R row) {
+    static <R> JsonUpdate of(Dao<R, ?> dao, R row) {
         var update = new JsonUpdate();
-        try {
-            writer.write(row, update);
-        } catch (SQLException impossible) {
-            throw new AssertionError("nothing is sent here", impossible);
-        }
+        update.gather(dao, row);
         return update;
     }
 

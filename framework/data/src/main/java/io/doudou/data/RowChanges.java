@@ -22,7 +22,7 @@ record RowChanges<R>(
         RecordTable<R> table,
         TableSql sql,
         PlainStatements statements,
-        RowWriter<R> writer) {
+        Dao<R, ?> dao) {
 
     int delete(Condition where) {
         return database.changing(() -> deleteNow(where));
@@ -45,8 +45,7 @@ record RowChanges<R>(
 
     /** Sets the matching rows to a record's values, except the key, and increments the version. */
     int update(Condition where, R row, List<Column<?>> changed) {
-        var json =
-                changed.stream().anyMatch(JsonUpdate::concerns) ? JsonUpdate.of(writer, row) : null;
+        var json = changed.stream().anyMatch(JsonUpdate::concerns) ? JsonUpdate.of(dao, row) : null;
         if (json == null || json.columns().isEmpty()) {
             return database.changing(() -> updateNow(where, row, changed, Map.of()));
         }
@@ -93,7 +92,7 @@ record RowChanges<R>(
                 connection -> {
                     try (var statement =
                             connection.prepareStatement(update.sql() + plain.sql().where())) {
-                        writer.write(
+                        dao.write(
                                 row,
                                 new BoundCells(statement, database.dialect(), update.parameters())
                                         .with(documents));
@@ -105,11 +104,7 @@ record RowChanges<R>(
 
     private Map<Column<?>, @Nullable Object> given(R row, List<Column<?>> changed) {
         var given = new UpdateCells(database.dialect(), changed);
-        try {
-            writer.write(row, given);
-        } catch (SQLException impossible) {
-            throw new AssertionError("nothing is sent here", impossible);
-        }
+        given.gather(dao, row);
         return given.values();
     }
 
@@ -131,11 +126,5 @@ record RowChanges<R>(
 
     private Field<?> field(Column<?> column) {
         return Objects.requireNonNull(table.field(column.name()));
-    }
-
-    /** Writes the values of all columns of a record. */
-    @FunctionalInterface
-    interface RowWriter<R> {
-        void write(R row, Cells cells) throws SQLException;
     }
 }

@@ -20,7 +20,7 @@ final class RowSource<R> implements Source<R> {
     private final Database database;
     private final Connection connection;
     private final Row row;
-    private final QueryCloser query;
+    private final Database.Action<SQLException> closeQuery;
     private final RowMapper<R> mapper;
     private boolean isExhausted;
     private boolean hasFailed;
@@ -35,12 +35,12 @@ final class RowSource<R> implements Source<R> {
             Database database,
             Connection connection,
             Row row,
-            QueryCloser query,
+            Database.Action<SQLException> closeQuery,
             RowMapper<R> mapper) {
         this.database = database;
         this.connection = connection;
         this.row = row;
-        this.query = query;
+        this.closeQuery = closeQuery;
         this.mapper = mapper;
     }
 
@@ -85,7 +85,7 @@ final class RowSource<R> implements Source<R> {
             connection.abort(Runnable::run);
             return;
         }
-        query.close();
+        closeQuery.run();
         // Prefers a commit: under RolledBack, a rollback undoes later writes too.
         if (hasFailed) {
             connection.rollback();
@@ -101,11 +101,5 @@ final class RowSource<R> implements Source<R> {
             isExhausted = !row.next();
         }
         return isExhausted;
-    }
-
-    /** Ends a query. */
-    @FunctionalInterface
-    interface QueryCloser {
-        void close() throws SQLException;
     }
 }

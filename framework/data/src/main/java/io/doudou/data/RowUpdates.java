@@ -3,7 +3,6 @@ package io.doudou.data;
 import io.doudou.data.Column.Trait;
 import io.doudou.data.TableSql.Statement;
 
-import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -45,7 +44,7 @@ final class RowUpdates<R, K> {
     /** Runs an update so that it keeps the unknown parts of the matching row's JSON columns. */
     private <T> T merging(
             R row, List<Column<?>> matchColumns, Function<RowUpdates<R, K>, T> update) {
-        var json = JsonUpdate.of(dao::write, row);
+        var json = JsonUpdate.of(dao, row);
         if (json.columns().isEmpty()) {
             return update.apply(this);
         }
@@ -261,11 +260,7 @@ final class RowUpdates<R, K> {
 
     /** A trigger may skip a write because it would change nothing. */
     private void requireStored(R row, List<Column<?>> matchColumns, List<Column<?>> changed) {
-        var set =
-                changed.stream()
-                        .filter(each -> !each.is(Trait.KEY) && !each.is(Trait.VERSION))
-                        .filter(each -> !each.is(Trait.NOT_UPDATED))
-                        .toList();
+        var set = changed.stream().filter(Column::isUpdatable).toList();
         if (table.written(matchColumns, row)
                 .filter(stored -> table.holds(stored, row, set))
                 .isEmpty()) {
@@ -291,11 +286,7 @@ final class RowUpdates<R, K> {
 
     List<Column<?>> present(R row) {
         var present = new PresentCells();
-        try {
-            dao.write(row, present);
-        } catch (SQLException impossible) {
-            throw new AssertionError("nothing is sent here", impossible);
-        }
+        present.gather(dao, row);
         return present.columns();
     }
 }

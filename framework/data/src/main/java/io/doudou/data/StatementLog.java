@@ -56,7 +56,7 @@ record StatementLog(Dialect dialect, boolean showsValues, Ticker ticker)
         };
     }
 
-    private static String shortened(String text, int max) {
+    static String shortened(String text, int max) {
         return text.length() <= max ? text : text.substring(0, max) + "...";
     }
 

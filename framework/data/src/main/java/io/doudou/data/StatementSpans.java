@@ -60,14 +60,10 @@ final class StatementSpans implements StatementListener {
         var attributes = new HashMap<String, String>();
         attributes.put("db.system.name", dialect == Dialect.H2 ? "h2database" : dialect.product());
         attributes.put("db.operation.name", operation);
-        attributes.put("db.query.text", shortened(masked));
+        attributes.put("db.query.text", StatementLog.shortened(masked, SQL_CHARS_MAX));
         if (!table.isEmpty()) {
             attributes.put("db.collection.name", table);
         }
         return new Description((operation + " " + table).strip(), Map.copyOf(attributes));
-    }
-
-    private static String shortened(String sql) {
-        return sql.length() <= SQL_CHARS_MAX ? sql : sql.substring(0, SQL_CHARS_MAX) + "...";
     }
 }

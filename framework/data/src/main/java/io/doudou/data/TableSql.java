@@ -246,8 +246,7 @@ final class TableSql {
     Statement updateBy(List<Column<?>> matchColumns, List<Column<?>> changed) {
         var set =
                 changed.stream()
-                        .filter(each -> !matchColumns.contains(each) && !each.is(Trait.KEY))
-                        .filter(each -> !each.is(Trait.NOT_UPDATED) && !each.is(Trait.VERSION))
+                        .filter(each -> !matchColumns.contains(each) && each.isUpdatable())
                         .toList();
         return updateRow(set, matchColumns);
     }
@@ -291,11 +290,7 @@ final class TableSql {
 
     /** Updates only these columns of the row with the key; the key itself is not updated. */
     Statement update(List<Column<?>> changed) {
-        var set =
-                changed.stream()
-                        .filter(each -> !each.is(Trait.KEY) && !each.is(Trait.VERSION))
-                        .filter(each -> !each.is(Trait.NOT_UPDATED))
-                        .toList();
+        var set = changed.stream().filter(Column::isUpdatable).toList();
         return updateRow(set, keyAndVersion());
     }
 

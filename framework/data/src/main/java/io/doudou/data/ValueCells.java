@@ -2,7 +2,6 @@ package io.doudou.data;
 
 import org.jspecify.annotations.Nullable;
 
-import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -16,11 +15,7 @@ final class ValueCells extends Cells {
     /** The values of a record, in the order of the columns. */
     static <R> List<@Nullable Object> of(Dao<R, ?> dao, R row) {
         var cells = new ValueCells();
-        try {
-            dao.write(row, cells);
-        } catch (SQLException impossible) {
-            throw new AssertionError("nothing is sent here", impossible);
-        }
+        cells.gather(dao, row);
         return cells.values;
     }
 

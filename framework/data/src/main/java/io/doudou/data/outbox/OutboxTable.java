@@ -53,10 +53,6 @@ final class OutboxTable {
 
     private volatile String qualifiedName = "[" + NAME + "]";
 
-    OutboxTable(Database database, Ticker ticker) {
-        this(database, Owner.NONE, ticker);
-    }
-
     OutboxTable(Database database, Owner owner, Ticker ticker) {
         this.owner = owner;
         this.database = database;

@@ -31,7 +31,7 @@ class KilledProgramTest {
         var url = Databases.create(Dialect.POSTGRES);
         // A new JVM may take longer to create the table than its outbox waits.
         try (var database = Database.at(url)) {
-            new OutboxTable(database, Ticker.system()).create();
+            new OutboxTable(database, Owner.NONE, Ticker.system()).create();
         }
         var command = JavaLauncher.plainCommand(Program.class.getName());
         command.add(url);

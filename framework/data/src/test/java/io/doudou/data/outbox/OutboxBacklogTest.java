@@ -243,7 +243,7 @@ class OutboxBacklogTest {
     }
 
     private OutboxTable table(Database database) {
-        var table = new OutboxTable(database, clock);
+        var table = new OutboxTable(database, Owner.NONE, clock);
         table.create();
         return table;
     }

@@ -226,7 +226,7 @@ class QueueTroubleTest {
     void aUserWhoMayNotCreateTablesKeepsTheOutboxOfAnEarlierRelease() {
         var name = "jdbc:h2:mem:" + UUID.randomUUID() + ";USER=";
         try (var owner = Database.at(name + "owner;DATABASE_TO_LOWER=TRUE")) {
-            new OutboxTable(owner, program.clock).create();
+            new OutboxTable(owner, Owner.NONE, program.clock).create();
             owner.jooq().execute("create user clerk password ''");
             owner.jooq().execute("grant all on doudou_outbox to clerk");
             try (var clerk = new OutboxRig(name + "clerk;DATABASE_TO_LOWER=TRUE")) {
