@@ -1,6 +1,7 @@
 package io.doudou.security;
 
-import java.net.URLEncoder;
+import static io.doudou.security.IssuerConnection.encoded;
+
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.LinkedHashMap;
@@ -35,9 +36,5 @@ record ClientLogin(String id, String secret, boolean isInForm) {
     @Override
     public String toString() {
         return "the client " + id;
-    }
-
-    private static String encoded(String text) {
-        return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 }

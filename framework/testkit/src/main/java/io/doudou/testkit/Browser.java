@@ -221,7 +221,7 @@ public final class Browser implements AutoCloseable {
         Files.write(file, Base64.getDecoder().decode(data));
     }
 
-    private void await(Condition condition, String what) throws Exception {
+    private void await(Eventually.Condition<Exception> condition, String what) throws Exception {
         long end = time.nanos() + TIMEOUT.toNanos();
         while (!condition.holds()) {
             if (time.nanos() - end >= 0) {
@@ -254,11 +254,6 @@ public final class Browser implements AutoCloseable {
             child.destroyForcibly();
             Processes.awaitEnd(child);
         }
-    }
-
-    @FunctionalInterface
-    private interface Condition {
-        boolean holds() throws Exception;
     }
 
     private final class Listener implements WebSocket.Listener {

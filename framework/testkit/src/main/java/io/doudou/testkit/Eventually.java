@@ -52,12 +52,17 @@ public final class Eventually {
         var time = Ticker.system();
         for (long end = time.nanos() + limit.toNanos(); !condition.holds(); ) {
             assertThat(time.nanos() - end).as("within " + limit).isNegative();
-            try {
-                time.sleep(POLL_INTERVAL);
-            } catch (InterruptedException stopped) {
-                Thread.currentThread().interrupt();
-                throw new AssertionError("interrupted while waiting", stopped);
-            }
+            pause(POLL_INTERVAL, "interrupted while waiting");
+        }
+    }
+
+    /** Sleeps between two checks; an interrupt fails the test with the message. */
+    static void pause(Duration time, String message) {
+        try {
+            Ticker.system().sleep(time);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new AssertionError(message, stopped);
         }
     }
 

@@ -2,6 +2,8 @@ package io.doudou.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.stream.Collectors.groupingBy;
+
 import io.doudou.broker.Broker;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
@@ -15,10 +17,8 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -173,12 +173,6 @@ final class NumberedEvents {
     }
 
     private List<List<Integer>> handledByKey() {
-        Map<Integer, List<Integer>> byKey = new HashMap<>();
-        handled()
-                .forEach(
-                        each ->
-                                byKey.computeIfAbsent(each % KEYS, _ -> new ArrayList<>())
-                                        .add(each));
-        return List.copyOf(byKey.values());
+        return List.copyOf(handled().stream().collect(groupingBy(each -> each % KEYS)).values());
     }
 }

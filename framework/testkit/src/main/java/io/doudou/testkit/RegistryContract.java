@@ -466,16 +466,7 @@ public abstract class RegistryContract {
                     throw failure;
                 }
             }
-            pause(time);
-        }
-    }
-
-    private static void pause(Ticker time) {
-        try {
-            time.sleep(Duration.ofMillis(20));
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-            throw new AssertionError("interrupted while waiting for a change", stopped);
+            Eventually.pause(Duration.ofMillis(20), "interrupted while waiting for a change");
         }
     }
 

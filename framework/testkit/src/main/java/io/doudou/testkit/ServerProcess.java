@@ -105,12 +105,7 @@ public final class ServerProcess implements AutoCloseable {
             if (time.nanos() - end > 0 || process == null || !process.isAlive()) {
                 throw new AssertionError("the server did not become ready: " + log());
             }
-            try {
-                time.sleep(POLL_INTERVAL);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new AssertionError("interrupted while waiting for a server", e);
-            }
+            Eventually.pause(POLL_INTERVAL, "interrupted while waiting for a server");
         }
     }
 

@@ -230,7 +230,7 @@ public final class TokenIssuer implements AutoCloseable {
                 var audience =
                         parameters.getOrDefault(
                                 "audience", parameters.getOrDefault("scope", "any"));
-                json(exchange, tokens(token(client, audience, client), LIFETIME));
+                json(exchange, tokens(token(client, audience, client)));
             }
             case "authorization_code" -> {
                 var code = codes.remove(String.valueOf(parameters.get("code")));
@@ -252,9 +252,9 @@ public final class TokenIssuer implements AutoCloseable {
         }
     }
 
-    private static Map<String, Object> tokens(String access, Duration lifetime) {
+    private static Map<String, Object> tokens(String access) {
         return Map.of(
-                "access_token", access, "token_type", "Bearer", "expires_in", lifetime.toSeconds());
+                "access_token", access, "token_type", "Bearer", "expires_in", LIFETIME.toSeconds());
     }
 
     private Map<String, Object> tokens(String client, Code code) {
@@ -262,7 +262,7 @@ public final class TokenIssuer implements AutoCloseable {
         claims.put("sub", code.person());
         claims.put("aud", client);
         claims.put("roles", code.roles());
-        var all = new LinkedHashMap<>(tokens(token(claims, LIFETIME), LIFETIME));
+        var all = new LinkedHashMap<>(tokens(token(claims, LIFETIME)));
         claims.put("nonce", String.valueOf(code.parameters().get("nonce")));
         all.put("id_token", token(claims, LIFETIME));
         var refreshToken = UUID.randomUUID().toString();

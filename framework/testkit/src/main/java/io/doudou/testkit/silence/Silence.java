@@ -14,6 +14,7 @@ import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
 import io.doudou.testkit.Eventually;
+import io.doudou.testkit.Messaging;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -71,13 +72,7 @@ public final class Silence {
     }
 
     private static void publish(Broker broker, String text) {
-        eventually(
-                LIMIT,
-                despiteOutages(
-                        () -> {
-                            broker.publish("orders", Message.of(text));
-                            return true;
-                        }));
+        eventually(LIMIT, () -> Messaging.isPublished(broker, "orders", text));
     }
 
     private static void assertPublishingFails(Broker connected, Broker late) {
