@@ -7,6 +7,7 @@ import io.doudou.cli.feature.Library;
 import io.doudou.cli.feature.PomText;
 import io.doudou.cli.feature.Variable;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.shell.Terminal;
@@ -81,7 +82,7 @@ final class Addition {
         var pom = program.folder().resolve("pom.xml");
         if (scope.isEmpty()) {
             try {
-                write(pom, PomText.with(read(pom), library));
+                write(pom, PomText.with(FileTree.read(pom), library));
             } catch (IllegalArgumentException noPlace) {
                 throw new Failure("cannot add to " + pom + ": " + noPlace.getMessage(), noPlace);
             }
@@ -120,11 +121,13 @@ final class Addition {
             return;
         }
         var before =
-                Files.exists(own) ? read(own) : Files.exists(example) ? read(example) : new byte[0];
+                Files.exists(own)
+                        ? FileTree.read(own)
+                        : Files.exists(example) ? FileTree.read(example) : new byte[0];
         var agreeing = agreeing(withoutShared(variables, found), new EnvText(before));
         edit(own, before, agreeing);
         if (Files.exists(example)) {
-            edit(example, read(example), agreeing);
+            edit(example, FileTree.read(example), agreeing);
         }
     }
 
@@ -201,14 +204,6 @@ final class Addition {
                 terminal.green("  added ")
                         + line
                         + terminal.dim(" to " + project.relativePath(file)));
-    }
-
-    private static byte[] read(Path file) {
-        try {
-            return Files.readAllBytes(file);
-        } catch (IOException broken) {
-            throw new Failure("cannot read " + file + ": " + broken, broken);
-        }
     }
 
     private void write(Path file, byte[] content) {

@@ -81,7 +81,7 @@ final class DdlOptions {
 
     private <T> T read(CommandContext context, Project project, ProjectReader<T> reader) {
         var code = new ProjectCode(context, project);
-        var settings = settings(context.downTo(project.home()));
+        var settings = Failure.ifInvalid(() -> settings(context.downTo(project.home())));
         var libraries = code.runtimeLibraries();
         try (var javac = new Javac()) {
             return code.analyze(
@@ -96,19 +96,15 @@ final class DdlOptions {
     }
 
     private Settings settings(CommandContext context) {
-        try {
-            var environment = new HashMap<>(context.environment());
-            if (!env.equals(".env")) {
-                environment.put(Settings.ENVIRONMENT.key(), environmentName(context));
-            }
-            var settings = Settings.load(new String[0], environment, context.folder());
-            new SettingsFiles(context.folder())
-                    .warnings(settings.get(Settings.ENVIRONMENT))
-                    .forEach(context.terminal()::warning);
-            return settings;
-        } catch (IllegalArgumentException wrong) {
-            throw new Failure(String.valueOf(wrong.getMessage()), wrong);
+        var environment = new HashMap<>(context.environment());
+        if (!env.equals(".env")) {
+            environment.put(Settings.ENVIRONMENT.key(), environmentName(context));
         }
+        var settings = Settings.load(new String[0], environment, context.folder());
+        new SettingsFiles(context.folder())
+                .warnings(settings.get(Settings.ENVIRONMENT))
+                .forEach(context.terminal()::warning);
+        return settings;
     }
 
     private String environmentName(CommandContext context) {

@@ -29,9 +29,7 @@ record DocumentProject(CommandContext context, Path document) {
      * @throws Failure when it is missing or not valid
      */
     static DocumentSources sources(Path document, String packageName) {
-        if (!Files.isRegularFile(document)) {
-            throw new Failure("there is no file " + document);
-        }
+        FileTree.require(document);
         try {
             return OpenApiClientCommand.withOperations(
                     DocumentSources.toServe(document.toUri(), packageName));

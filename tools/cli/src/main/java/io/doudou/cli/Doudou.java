@@ -218,8 +218,7 @@ public final class Doudou implements Runnable {
         var status =
                 switch (exception) {
                     case Failure failure -> {
-                        terminal.failure(failure.message());
-                        failure.details().forEach(terminal::detail);
+                        failure.print(terminal);
                         yield failure.status();
                     }
                     case MissingProgram missing -> {

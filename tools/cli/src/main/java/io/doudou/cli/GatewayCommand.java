@@ -58,19 +58,15 @@ final class GatewayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var settings = settings();
+        var settings = Failure.ifInvalid(this::settings);
         var program = Service.program(context.folder(), List.of(), classPath(settings), MAIN);
         var process = context.shell().start(withDefaults(program.with(arguments), settings));
         return ShutdownHook.await(process, () -> {});
     }
 
     private Settings settings() {
-        try {
-            return Settings.load(
-                    arguments.toArray(String[]::new), context.environment(), context.folder());
-        } catch (IllegalArgumentException wrong) {
-            throw new Failure(String.valueOf(wrong.getMessage()), wrong);
-        }
+        return Settings.load(
+                arguments.toArray(String[]::new), context.environment(), context.folder());
     }
 
     /** The gateway and the plugins of its registries; it reports an unknown name itself. */

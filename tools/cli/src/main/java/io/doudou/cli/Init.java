@@ -118,9 +118,7 @@ final class Init implements Callable<Integer> {
     }
 
     private int createFromProto(Path source) throws IOException {
-        if (database || type.isPresent()) {
-            throw Failure.usageError("--db and --type are not for a project --from a .proto file");
-        }
+        rejectDbAndType("a .proto file");
         var served = new ProtoProject(source, Version.number());
         var project = new NewProject(folder, packageName, false, type);
         project.create(context.folder(), context.terminal(), context.shell(), served::files);
@@ -133,15 +131,15 @@ final class Init implements Callable<Integer> {
         return new Http(context.in(root)).call();
     }
 
-    private void rejectDbAndType() {
+    private void rejectDbAndType(String source) {
         if (database || type.isPresent()) {
-            throw Failure.usageError("--db and --type are not for a project --from a Java file");
+            throw Failure.usageError("--db and --type are not for a project --from " + source);
         }
     }
 
     private int createFromFile(Path source) throws IOException {
         var fileProject = new SingleFileProject(JavaFile.read(source), Version.number());
-        rejectDbAndType();
+        rejectDbAndType("a Java file");
         fileProject
                 .project(folder, packageName)
                 .create(context.folder(), context.terminal(), context.shell(), fileProject::files);

@@ -4,11 +4,10 @@ import io.doudou.cli.kube.DeployedService;
 import io.doudou.cli.kube.Kubectl;
 import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.project.BuildTool;
-import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 
 import picocli.CommandLine.Option;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 
@@ -62,10 +61,7 @@ final class KubeOptions {
                                                 project(context),
                                                 service(context),
                                                 context.environment()));
-        if (!Files.isRegularFile(chosen)) {
-            throw new Failure("there is no file " + chosen);
-        }
-        return chosen;
+        return FileTree.require(chosen);
     }
 
     /** The service that the manifest describes, in the selected cluster. */

@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import io.doudou.cli.code.JsonNames;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Message;
 import io.doudou.cli.project.SourceText;
@@ -61,10 +62,7 @@ final class Name implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        var path = context.resolve(file);
-        if (!Files.isRegularFile(path)) {
-            throw new Failure("there is no file " + path);
-        }
+        var path = FileTree.require(context.resolve(file));
         var names = names();
         var before = Files.readString(path);
         var after = named(path, before, names);

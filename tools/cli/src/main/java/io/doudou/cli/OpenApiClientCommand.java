@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import io.doudou.cli.code.ApiChanges;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.shell.Terminal;
@@ -391,11 +392,7 @@ final class OpenApiClientCommand implements Callable<Integer> {
         if (isUrl()) {
             return URI.create(document.replace(" ", "%20"));
         }
-        var file = context.folder().resolve(document);
-        if (!Files.isRegularFile(file)) {
-            throw new Failure("there is no file " + file);
-        }
-        return file.toUri();
+        return FileTree.require(context.folder().resolve(document)).toUri();
     }
 
     private boolean isUrl() {

@@ -10,11 +10,7 @@ final class Secrets {
     private Secrets() {}
 
     static String of(String name, Settings settings) {
-        try {
-            return settings.get(Option.text(name, "").secret());
-        } catch (IllegalArgumentException unreadable) {
-            throw new Failure(String.valueOf(unreadable.getMessage()), unreadable);
-        }
+        return Failure.ifInvalid(() -> settings.get(Option.text(name, "").secret()));
     }
 
     /** Ignores {@code .env}. */

@@ -91,7 +91,7 @@ final class PodSettings {
     PodSettings(Path project, Map<String, String> environment) {
         this.project = project;
         this.files = new SettingsFiles(project);
-        this.settings = read(project, environment);
+        this.settings = Failure.ifInvalid(() -> Settings.load(new String[0], environment, project));
         for (var name : names()) {
             var value = value(name);
             if (!value.isEmpty() && !MACHINE_SETTINGS.contains(name)) {
@@ -105,14 +105,6 @@ final class PodSettings {
         var key = Settings.ENVIRONMENT.key();
         var profile = environment.getOrDefault(key, "");
         return new PodSettings(project, profile.isEmpty() ? Map.of() : Map.of(key, profile));
-    }
-
-    private static Settings read(Path project, Map<String, String> environment) {
-        try {
-            return Settings.load(new String[0], environment, project);
-        } catch (IllegalArgumentException wrong) {
-            throw new Failure(String.valueOf(wrong.getMessage()), wrong);
-        }
     }
 
     private Set<String> names() {
@@ -266,11 +258,7 @@ final class PodSettings {
     }
 
     Duration grace() {
-        try {
-            return settings.get(GRACE);
-        } catch (IllegalArgumentException wrong) {
-            throw new Failure(String.valueOf(wrong.getMessage()), wrong);
-        }
+        return Failure.ifInvalid(() -> settings.get(GRACE));
     }
 
     /** Whether the nodes find each other by gossip. */

@@ -1,13 +1,13 @@
 package io.doudou.cli.pack;
 
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.FileVisitOption;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.stream.StreamSupport;
 
 /**
@@ -37,7 +37,7 @@ public record StaticContent(Path source) {
                         "GDD_GATEWAY_STATIC names the folder of the project, with its sources;"
                                 + " name one that has only the frontend");
             }
-            delete(target);
+            FileTree.delete(target);
             Files.createDirectories(target);
             copy(source.toRealPath(), target);
         } catch (IOException | UncheckedIOException failure) {
@@ -61,15 +61,5 @@ public record StaticContent(Path source) {
         return file.startsWith(root)
                 && StreamSupport.stream(root.relativize(file).spliterator(), false)
                         .noneMatch(name -> name.toString().startsWith("."));
-    }
-
-    private static void delete(Path folder) throws IOException {
-        if (Files.exists(folder)) {
-            try (var all = Files.walk(folder)) {
-                for (var path : all.sorted(Comparator.reverseOrder()).toList()) {
-                    Files.delete(path);
-                }
-            }
-        }
     }
 }

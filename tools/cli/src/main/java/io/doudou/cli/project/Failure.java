@@ -1,6 +1,9 @@
 package io.doudou.cli.project;
 
+import io.doudou.cli.shell.Terminal;
+
 import java.util.List;
+import java.util.function.Supplier;
 
 /**
  * An error that the user can fix: a sentence that says what to do, details such as {@code
@@ -46,6 +49,15 @@ public final class Failure extends RuntimeException {
         return new Failure(USAGE_ERROR, message, List.of());
     }
 
+    /** Reads settings, and turns their {@link IllegalArgumentException} into a failure. */
+    public static <T> T ifInvalid(Supplier<T> reading) {
+        try {
+            return reading.get();
+        } catch (IllegalArgumentException wrong) {
+            throw new Failure(String.valueOf(wrong.getMessage()), wrong);
+        }
+    }
+
     public String message() {
         return String.valueOf(getMessage());
     }
@@ -56,5 +68,10 @@ public final class Failure extends RuntimeException {
 
     public List<String> details() {
         return details;
+    }
+
+    public void print(Terminal terminal) {
+        terminal.failure(message());
+        details.forEach(terminal::detail);
     }
 }

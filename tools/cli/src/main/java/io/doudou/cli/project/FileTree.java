@@ -9,7 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Writes files, and lists, copies and deletes folders with their content. */
+/** Reads and writes files, and lists, copies and deletes folders with their content. */
 public final class FileTree {
 
     private FileTree() {}
@@ -18,6 +18,22 @@ public final class FileTree {
     public static List<Path> files(Path folder) throws IOException {
         try (Stream<Path> all = Files.walk(folder)) {
             return all.filter(Files::isRegularFile).sorted().toList();
+        }
+    }
+
+    /** Returns a file that the user has named, or fails if it does not exist. */
+    public static Path require(Path file) {
+        if (!Files.isRegularFile(file)) {
+            throw new Failure("there is no file " + file);
+        }
+        return file;
+    }
+
+    public static byte[] read(Path file) {
+        try {
+            return Files.readAllBytes(file);
+        } catch (IOException broken) {
+            throw new Failure("cannot read " + file + ": " + broken, broken);
         }
     }
 

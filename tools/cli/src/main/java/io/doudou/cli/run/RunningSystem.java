@@ -235,8 +235,7 @@ public final class RunningSystem implements AutoCloseable {
                 update(parts, hasNewBuild ? plan.services() : plan.affectedBy(files));
                 files.clear();
             } catch (Failure failure) {
-                terminal.failure(failure.message());
-                failure.details().forEach(terminal::detail);
+                failure.print(terminal);
             } catch (UncheckedIOException failure) {
                 // Files come and go while Git switches branches, and another change follows.
                 terminal.failure("cannot build: " + failure.getCause());

@@ -46,8 +46,7 @@ final class FirstProject {
             var here = Path.of("").toAbsolutePath();
             project.get().create(here, words.getFirst(), terminal, Shell.system());
         } catch (Failure failure) {
-            terminal.failure(failure.message());
-            failure.details().forEach(terminal::detail);
+            failure.print(terminal);
             System.exit(failure.status());
         }
     }

@@ -1,6 +1,7 @@
 package io.doudou.cli.scaffold;
 
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -47,9 +48,7 @@ final class ProtoImports {
     }
 
     static String text(Path file) {
-        if (!Files.isRegularFile(file)) {
-            throw new Failure("there is no file " + file);
-        }
+        FileTree.require(file);
         try {
             return Files.readString(file);
         } catch (IOException broken) {

@@ -2,6 +2,7 @@ package io.doudou.cli.upgrade;
 
 import io.doudou.cli.edit.FileText;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.release.StricterRule;
 
 import java.nio.file.Path;
@@ -72,7 +73,7 @@ final class GradleFiles implements BuildFiles {
     GradleFiles(Path root) {
         for (var file : ProjectFiles.below(root)) {
             if (FILE_NAME.matcher(String.valueOf(file.getFileName())).matches()) {
-                files.add(new GradleText(file, FileText.of(ProjectFiles.read(file))));
+                files.add(new GradleText(file, FileText.of(FileTree.read(file))));
             }
         }
     }

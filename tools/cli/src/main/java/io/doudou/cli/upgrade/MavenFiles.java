@@ -4,6 +4,7 @@ import io.doudou.cli.edit.FileText;
 import io.doudou.cli.edit.XmlText;
 import io.doudou.cli.edit.XmlText.Element;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.release.StricterRule;
 
 import java.nio.file.Files;
@@ -187,7 +188,7 @@ final class MavenFiles implements BuildFiles {
     }
 
     private List<Leftover> overrides(Path config, String version) {
-        var text = FileText.of(ProjectFiles.read(config));
+        var text = FileText.of(FileTree.read(config));
         var names = new PomVersions(elements().toList()).propertyNames();
         return OVERRIDE.matcher(text.text())
                 .results()

@@ -4,6 +4,7 @@ import io.doudou.cli.edit.FileText;
 import io.doudou.cli.edit.XmlText;
 import io.doudou.cli.edit.XmlText.Element;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -18,7 +19,7 @@ record PomElement(Path file, XmlText xml, Element element) {
      */
     static XmlText read(Path file) {
         try {
-            var xml = new XmlText(FileText.of(ProjectFiles.read(file)));
+            var xml = new XmlText(FileText.of(FileTree.read(file)));
             xml.root(ROOT);
             return xml;
         } catch (IllegalArgumentException noPom) {

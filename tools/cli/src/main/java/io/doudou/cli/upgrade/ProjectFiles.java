@@ -1,7 +1,5 @@
 package io.doudou.cli.upgrade;
 
-import io.doudou.cli.project.Failure;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -62,13 +60,5 @@ final class ProjectFiles {
         return SCRIPT.matcher(String.valueOf(file.getFileName())).matches()
                 && Files.isReadable(file)
                 && file.toFile().length() <= BYTES_MAX;
-    }
-
-    static byte[] read(Path file) {
-        try {
-            return Files.readAllBytes(file);
-        } catch (IOException broken) {
-            throw new Failure("cannot read " + file + ": " + broken, broken);
-        }
     }
 }

@@ -112,8 +112,7 @@ public record UpgradePlan(
                         && CONTRACT_ANNOTATION
                                 .matcher(
                                         new String(
-                                                ProjectFiles.read(source),
-                                                StandardCharsets.ISO_8859_1))
+                                                FileTree.read(source), StandardCharsets.ISO_8859_1))
                                 .find());
     }
 
@@ -181,6 +180,6 @@ public record UpgradePlan(
 
     private static FileText content(Path file, Map<Path, FileText> changed) {
         return Optional.ofNullable(changed.get(file))
-                .orElseGet(() -> FileText.of(ProjectFiles.read(file)));
+                .orElseGet(() -> FileText.of(FileTree.read(file)));
     }
 }

@@ -76,8 +76,7 @@ public final class WatchedService implements AutoCloseable {
             try {
                 rebuild(files);
             } catch (Failure failure) {
-                terminal.failure(failure.message());
-                failure.details().forEach(terminal::detail);
+                failure.print(terminal);
                 send(new LiveCommand.Problem(failure.message()));
                 send(new LiveCommand.Release());
             }
