@@ -3,7 +3,6 @@ package io.doudou.cli;
 import io.doudou.cli.change.Candidate;
 import io.doudou.cli.change.ClusterCheck;
 import io.doudou.cli.change.RevisionCheck;
-import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Terminal;
 
@@ -60,11 +59,7 @@ final class CanDeploy implements Callable<Integer> {
                         : ClusterCheck.run(
                                 Candidate.of(service),
                                 options.client(context.in(service.project().home())));
-        if (options.isJson()) {
-            context.terminal().line(Printable.json(report.json().compact()));
-        } else {
-            report.print(context.terminal());
-        }
+        options.print(context.terminal(), report.json(), () -> report.print(context.terminal()));
         return report.verdict().status();
     }
 

@@ -1,8 +1,5 @@
 package io.doudou.cli;
 
-import io.doudou.cli.shell.Terminal;
-
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
@@ -25,20 +22,4 @@ import picocli.CommandLine.Command;
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "%nCommands%n",
         optionListHeading = "Options%n")
-final class Cluster implements Runnable {
-
-    private final Terminal terminal;
-
-    @CommandLine.Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it runs anything
-    private CommandLine.Model.CommandSpec spec;
-
-    Cluster(Terminal terminal) {
-        this.terminal = terminal;
-    }
-
-    @Override
-    public void run() {
-        spec.commandLine().usage(terminal.out());
-    }
-}
+final class Cluster extends CommandGroup {}

@@ -51,11 +51,7 @@ final class DeadLetterCommands {
         }
 
         final void print(Json response, Runnable forPeople) {
-            if (node.isJson()) {
-                context.terminal().line(Printable.json(response.compact()));
-            } else {
-                forPeople.run();
-            }
+            node.print(context.terminal(), response, forPeople);
         }
 
         final Failure noSuchLetter(String id) {

@@ -129,7 +129,7 @@ public final class Doudou implements Runnable {
         var runFile =
                 new CommandLine(new RunFile(context)).setUnmatchedOptionsArePositionalParams(true);
         var svc =
-                new CommandLine(new Svc(context.terminal()))
+                new CommandLine(new Svc())
                         .addSubcommand(new Init(context))
                         .addSubcommand(new Update(context))
                         .addSubcommand(http)
@@ -145,7 +145,7 @@ public final class Doudou implements Runnable {
                         .addSubcommand(new Logs(context))
                         .addSubcommand(new Shutdown(context));
         var cluster =
-                new CommandLine(new Cluster(context.terminal()))
+                new CommandLine(new Cluster())
                         .addSubcommand(new Members(context))
                         .addSubcommand(new Ping(context))
                         .addSubcommand(new Watch(context));

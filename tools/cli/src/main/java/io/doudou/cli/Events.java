@@ -1,6 +1,5 @@
 package io.doudou.cli;
 
-import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.events.EventTables;
 
 import picocli.CommandLine.Command;
@@ -40,10 +39,8 @@ final class Events implements Runnable {
     @Override
     public void run() {
         var response = options.client(context).send("GET", "/queues", List.of());
-        if (options.isJson()) {
-            context.terminal().line(Printable.json(response.compact()));
-        } else {
-            EventTables.queues(response.at("queues").elements(), context.terminal());
-        }
+        var queues = response.at("queues").elements();
+        options.print(
+                context.terminal(), response, () -> EventTables.queues(queues, context.terminal()));
     }
 }

@@ -42,9 +42,7 @@ final class Members implements Runnable {
             terminal.line(MemberJson.of(view));
             return;
         }
-        var lines = MemberTable.lines(view);
-        terminal.line(terminal.bold(lines.getFirst()));
-        lines.stream().skip(1).forEach(terminal::line);
+        MemberTable.of(view).print(terminal);
         terminal.line(
                 terminal.dim(MemberTable.summary(view) + ", as " + view.seenBy() + " sees it"));
     }

@@ -1,8 +1,11 @@
 package io.doudou.cli;
 
+import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.events.ManagementClient;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.run.ConsoleAddress;
+import io.doudou.cli.shell.Terminal;
+import io.doudou.codec.tree.Json;
 import io.doudou.option.Settings;
 
 import picocli.CommandLine.Option;
@@ -33,6 +36,15 @@ final class NodeOptions {
 
     boolean isJson() {
         return json;
+    }
+
+    /** Prints a result as JSON if {@code --json} asks for it, and else as text. */
+    void print(Terminal terminal, Json result, Runnable asText) {
+        if (json) {
+            terminal.line(Printable.json(result.compact()));
+        } else {
+            asText.run();
+        }
     }
 
     ManagementClient client(CommandContext context) {

@@ -1,8 +1,5 @@
 package io.doudou.cli;
 
-import io.doudou.cli.shell.Terminal;
-
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
 /**
@@ -15,20 +12,4 @@ import picocli.CommandLine.Command;
         synopsisSubcommandLabel = "COMMAND",
         commandListHeading = "%nCommands%n",
         optionListHeading = "%nOptions%n")
-final class Svc implements Runnable {
-
-    private final Terminal terminal;
-
-    @CommandLine.Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it before it runs anything
-    private CommandLine.Model.CommandSpec spec;
-
-    Svc(Terminal terminal) {
-        this.terminal = terminal;
-    }
-
-    @Override
-    public void run() {
-        spec.commandLine().usage(terminal.out());
-    }
-}
+final class Svc extends CommandGroup {}

@@ -1,6 +1,5 @@
 package io.doudou.cli;
 
-import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.events.ManagementClient;
 import io.doudou.cli.trace.TraceText;
 import io.doudou.codec.tree.Json;
@@ -56,9 +55,7 @@ final class Trace implements Runnable {
                     client.send("GET", "/api/trace", List.of(Map.entry("id", id.get()))),
                     text::waterfall);
         } else {
-            var isLate =
-                    failed.at("missing").elements().stream()
-                            .anyMatch(node -> node.at("reason").text().equals("hangs"));
+            var isLate = ManagementClient.hasLateNode(failed);
             var lists = Json.object().put("failed", isLate ? list(client, "failed") : failed);
             print(lists.put("slow", list(client, "slow")), text::lists);
         }
@@ -70,10 +67,6 @@ final class Trace implements Runnable {
     }
 
     private void print(Json json, Consumer<Json> asText) {
-        if (options.isJson()) {
-            context.terminal().line(Printable.json(json.compact()));
-        } else {
-            asText.accept(json);
-        }
+        options.print(context.terminal(), json, () -> asText.accept(json));
     }
 }

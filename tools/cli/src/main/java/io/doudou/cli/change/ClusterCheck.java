@@ -38,9 +38,7 @@ public final class ClusterCheck {
         var query = List.of(Map.entry("main", candidate.mainClass()));
         var first = node.send("GET", PAGE, query);
         // At its first question a node derives a key and loads classes, so it may be late once.
-        var isLate =
-                first.at("missing").elements().stream()
-                        .anyMatch(it -> it.at("reason").text().equals("hangs"));
+        var isLate = ManagementClient.hasLateNode(first);
         return new ClusterCheck(candidate, isLate ? node.send("GET", PAGE, query) : first).report();
     }
 

@@ -1,5 +1,6 @@
 package io.doudou.cli.cluster;
 
+import io.doudou.cli.shell.TextTable;
 import io.doudou.registry.Sighting;
 
 import java.time.Instant;
@@ -43,7 +44,7 @@ public final class MemberTable {
     private MemberTable() {}
 
     /** Header and rows, without the summary. */
-    public static List<String> lines(ClusterView view) {
+    public static TextTable of(ClusterView view) {
         var rows = new ArrayList<List<String>>();
         for (var member : view.members()) {
             rows.add(row(rows.size() + 1, member, view.at()));
@@ -52,9 +53,8 @@ public final class MemberTable {
                 IntStream.range(0, TITLES.size())
                         .filter(at -> rows.stream().anyMatch(row -> !row.get(at).isEmpty()))
                         .toArray();
-        rows.addFirst(TITLES);
-        var widths = Arrays.stream(columns).map(at -> width(rows, at)).toArray();
-        return rows.stream().map(row -> line(row, columns, widths)).toList();
+        return new TextTable(
+                cells(TITLES, columns), rows.stream().map(row -> cells(row, columns)).toList());
     }
 
     /** The number of members of each status: {@code 3 nodes: 2 up, 1 suspect}. */
@@ -91,16 +91,7 @@ public final class MemberTable {
         return row.stream().map(Printable::of).toList();
     }
 
-    private static int width(List<List<String>> rows, int column) {
-        return rows.stream().mapToInt(row -> row.get(column).length()).max().orElse(0);
-    }
-
-    private static String line(List<String> row, int[] columns, int[] widths) {
-        var line = new StringBuilder();
-        for (int i = 0; i < columns.length; i++) {
-            var cell = row.get(columns[i]);
-            line.append(cell).repeat(' ', widths[i] - cell.length() + 2);
-        }
-        return line.toString().stripTrailing();
+    private static List<String> cells(List<String> row, int[] columns) {
+        return Arrays.stream(columns).mapToObj(row::get).toList();
     }
 }

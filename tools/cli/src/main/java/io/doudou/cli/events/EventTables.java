@@ -2,12 +2,11 @@ package io.doudou.cli.events;
 
 import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.shell.TextTable;
 import io.doudou.codec.tree.Json;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
 
 /** Prints queues and dead letters for people. Their text comes from others, and stays text. */
 public final class EventTables {
@@ -22,7 +21,8 @@ public final class EventTables {
             return;
         }
         var titles = List.of("Queue", "Topic", "Backlog", "Dead letters");
-        table(titles, rows(queues, "queue", "topic", "backlog", "deadLetters"), terminal);
+        new TextTable(titles, rows(queues, "queue", "topic", "backlog", "deadLetters"))
+                .print(terminal);
         for (var queue : queues) {
             var name = queue.at("queue").text() + " of " + queue.at("topic").text();
             if (queue.has("failure")) {
@@ -44,7 +44,8 @@ public final class EventTables {
                         .<Json>map(
                                 each -> each.copy().put("time", seconds(each.at("time").text())));
         var titles = List.of("Id", "Topic", "Time", "Key", "Reason");
-        table(titles, rows(shown.toList(), "id", "topic", "time", "key", "reason"), terminal);
+        new TextTable(titles, rows(shown.toList(), "id", "topic", "time", "key", "reason"))
+                .print(terminal);
         if (letters.size() == max) {
             terminal.line(terminal.dim("These are the oldest " + max + "; --max shows more."));
         }
@@ -83,30 +84,5 @@ public final class EventTables {
         return text.isEmpty()
                 ? "-"
                 : Printable.of(isLong ? text.substring(0, CELL_CHARS_MAX) + "..." : text);
-    }
-
-    /** Prints rows in columns; their cells must be printable. */
-    public static void table(List<String> titles, List<List<String>> rows, Terminal terminal) {
-        var all = new ArrayList<>(rows);
-        all.add(titles);
-        var widths =
-                IntStream.range(0, titles.size())
-                        .map(
-                                at ->
-                                        all.stream()
-                                                .mapToInt(row -> row.get(at).length())
-                                                .max()
-                                                .orElse(0))
-                        .toArray();
-        terminal.line(terminal.bold(line(titles, widths)));
-        rows.forEach(row -> terminal.line(line(row, widths)));
-    }
-
-    private static String line(List<String> row, int[] widths) {
-        var line = new StringBuilder();
-        for (int i = 0; i < widths.length; i++) {
-            line.append(row.get(i)).repeat(' ', widths[i] - row.get(i).length() + 2);
-        }
-        return line.toString().stripTrailing();
     }
 }

@@ -82,6 +82,12 @@ public final class ManagementClient {
                 : Optional.of("Basic " + Base64.getEncoder().encodeToString(pair.getBytes(UTF_8)));
     }
 
+    /** Whether a response lacks the part of a node that did not respond in time. */
+    public static boolean hasLateNode(Json response) {
+        return response.at("missing").elements().stream()
+                .anyMatch(node -> node.at("reason").text().equals("hangs"));
+    }
+
     /**
      * Sends a request, and returns the JSON of its response.
      *

@@ -3,6 +3,7 @@ package io.doudou.cli.trace;
 import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.events.EventTables;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.shell.TextTable;
 import io.doudou.codec.tree.Json;
 
 import java.util.List;
@@ -40,10 +41,8 @@ public final class TraceText {
         var rows = page.at("traces").elements().stream().map(TraceText::row).toList();
         terminal.line(rows.isEmpty() ? title + ": none" : title + ":");
         if (!rows.isEmpty()) {
-            EventTables.table(
-                    List.of("Trace", "Time", "Service", "Request", "Status", "ms", "Error"),
-                    rows,
-                    terminal);
+            var titles = List.of("Trace", "Time", "Service", "Request", "Status", "ms", "Error");
+            new TextTable(titles, rows).print(terminal);
         }
     }
 
