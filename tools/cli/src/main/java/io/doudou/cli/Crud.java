@@ -4,6 +4,7 @@ import io.doudou.cli.code.MainText;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Module;
+import io.doudou.cli.project.Names;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.SourceText;
 import io.doudou.cli.scaffold.NewProject;
@@ -165,8 +166,7 @@ final class Crud implements Callable<Integer> {
 
     /** Whether the file belongs to a service that new files would not fit. */
     private static boolean isOfOtherShape(Path file, CrudText text) {
-        return Files.exists(file)
-                && !SourceText.read(file).getCharContent(true).toString().contains(text.input());
+        return Files.exists(file) && !SourceText.read(file).text().contains(text.input());
     }
 
     private void createTest(
@@ -186,8 +186,7 @@ final class Crud implements Callable<Integer> {
     }
 
     private static Set<String> typesElsewhere(Project project, RecordDescription record) {
-        var packageName =
-                record.record().substring(0, Math.max(0, record.record().lastIndexOf('.')));
+        var packageName = Names.packageOf(record.record());
         return project.modules().stream()
                 .flatMap(module -> module.javaFiles().stream())
                 .filter(file -> !isIn(file, packageName))
@@ -218,7 +217,7 @@ final class Crud implements Callable<Integer> {
             if (file.isPresent() && isIn(file.get(), text.packageName())) {
                 var old = Files.readString(file.get());
                 var main = new MainText(old);
-                var type = record.record().substring(record.record().lastIndexOf('.') + 1);
+                var type = Names.simpleName(record.record());
                 var changed =
                         main.database().flatMap(name -> main.adding(type, text.serving(name)));
                 if (changed.isPresent()) {

@@ -69,7 +69,7 @@ final class DocumentChanges {
     /** A file that does not exist has the empty text. */
     private Versions versions(String path) {
         var file = root.resolve(path);
-        var text = Files.exists(file) ? SourceText.read(file).getCharContent(true).toString() : "";
+        var text = Files.exists(file) ? SourceText.read(file).text() : "";
         return new Versions(
                 path, before.getOrDefault(path, ""), text, after.getOrDefault(path, ""));
     }

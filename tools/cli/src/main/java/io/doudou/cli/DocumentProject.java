@@ -129,7 +129,8 @@ record DocumentProject(CommandContext context, Path document) {
 
     private static boolean differs(Path root, Skeleton.File file) {
         var path = root.resolve(file.path());
-        return Files.exists(path) && !SourceMerge.isSame(text(path), file.content());
+        return Files.exists(path)
+                && !SourceMerge.isSame(SourceText.read(path).text(), file.content());
     }
 
     private static List<Path> tests(Path root) throws IOException {
@@ -139,11 +140,8 @@ record DocumentProject(CommandContext context, Path document) {
 
     private static Map<String, String> texts(Path root, List<Path> files) {
         var texts = new TreeMap<String, String>();
-        files.forEach(file -> texts.put(GeneratedFiles.pathOf(file, root), text(file)));
+        files.forEach(
+                file -> texts.put(GeneratedFiles.pathOf(file, root), SourceText.read(file).text()));
         return texts;
-    }
-
-    private static String text(Path file) {
-        return SourceText.read(file).getCharContent(true).toString();
     }
 }

@@ -9,6 +9,7 @@ import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Module;
+import io.doudou.cli.project.Names;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.SourceText;
 import io.doudou.cli.scaffold.ExampleLogins;
@@ -119,7 +120,7 @@ final class Http implements Callable<Integer> {
             return List.of();
         }
         var main = program.mainClass().orElseThrow();
-        var packageName = main.substring(0, Math.max(0, main.lastIndexOf('.')));
+        var packageName = Names.packageOf(main);
         return plan.unimplemented().stream()
                 .map(service -> emptyImplementation(program, packageName, service))
                 .filter(source -> !Files.exists(source.file()))
@@ -128,7 +129,7 @@ final class Http implements Callable<Integer> {
 
     private static SourceText emptyImplementation(
             Module program, String packageName, String service) {
-        var type = service.substring(service.lastIndexOf('.') + 1);
+        var type = Names.simpleName(service);
         var file =
                 program.sources()
                         .resolve(packageName.replace('.', '/'))
@@ -201,7 +202,7 @@ final class Http implements Callable<Integer> {
     }
 
     static String documentName(String service, Collection<String> services) {
-        var type = service.substring(service.lastIndexOf('.') + 1);
+        var type = Names.simpleName(service);
         return services.size() == 1 ? "openapi.json" : type + ".openapi.json";
     }
 

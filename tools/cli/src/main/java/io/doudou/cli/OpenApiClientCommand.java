@@ -4,6 +4,7 @@ import io.doudou.cli.code.ApiChanges;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Module;
+import io.doudou.cli.project.Names;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.openapi.DocumentProblem;
@@ -409,10 +410,7 @@ final class OpenApiClientCommand implements Callable<Integer> {
 
     /** The service name for {@code application.client}. */
     private String serviceName(String targetPackage) {
-        var name =
-                setting.isEmpty()
-                        ? targetPackage.substring(targetPackage.lastIndexOf('.') + 1)
-                        : setting;
+        var name = setting.isEmpty() ? Names.simpleName(targetPackage) : setting;
         return name.toLowerCase(Locale.ROOT);
     }
 

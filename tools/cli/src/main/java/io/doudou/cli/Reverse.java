@@ -7,6 +7,7 @@ import io.doudou.cli.code.ServiceCode.Addition;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Javac.Analysis;
+import io.doudou.cli.project.Names;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.cli.table.ProjectTables;
@@ -160,11 +161,11 @@ final class Reverse {
             return folder;
         }
         var main = project.mainModule().mainClass().orElse("");
-        var base = main.substring(0, Math.max(0, main.lastIndexOf('.')));
+        var base = Names.packageOf(main);
         return tables.records().stream()
                 .map(RecordDescription::record)
                 .filter(record -> record.contains("."))
-                .map(record -> record.substring(0, record.lastIndexOf('.')))
+                .map(Names::packageOf)
                 .findFirst()
                 .orElse(base.isEmpty() || folder.isEmpty() ? base + folder : base + "." + folder);
     }
@@ -189,8 +190,7 @@ final class Reverse {
             terminal.line(terminal.dim("  kept  " + record.record() + " (has all columns)"));
             return;
         }
-        int dot = Math.max(0, record.record().lastIndexOf('.'));
-        var text = new RecordText(table, names, record.record().substring(0, dot));
+        var text = new RecordText(table, names, Names.packageOf(record.record()));
         var components = missing.stream().map(text::component).toList();
         var addition = new RecordCode(analysis).add(record.record(), components, text.imports());
         addition.ifPresent(this::write);

@@ -131,7 +131,7 @@ final class Update implements Callable<Integer> {
         var own =
                 code.sources().stream()
                         .filter(it -> !present.containsKey(project.relativePath(it.file())))
-                        .map(it -> it.getCharContent(true).toString())
+                        .map(SourceText::text)
                         .toList();
         return new EndpointChanges(
                 Endpoint.in(javac, project.root(), present),
@@ -251,7 +251,7 @@ final class Update implements Callable<Integer> {
     private void warnOfUnserved(List<String> services, List<SourceText> sources) {
         for (var service : services) {
             var routes = Pattern.compile("\\b" + service + "Routes\\b");
-            if (sources.stream().noneMatch(it -> routes.matcher(it.getCharContent(true)).find())) {
+            if (sources.stream().noneMatch(it -> routes.matcher(it.text()).find())) {
                 terminal.warning(
                         "%s is not served; add to the main class: .serve(%1$sRoutes.of(new %1$sImpl(...)))"
                                 .formatted(service));

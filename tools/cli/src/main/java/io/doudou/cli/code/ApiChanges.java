@@ -241,28 +241,20 @@ public final class ApiChanges {
     }
 
     private static Member member(VariableTree tree) {
-        return member(
-                tree.getName().toString(),
-                tree.getModifiers().getAnnotations() + " " + tree.getType(),
-                String.valueOf(tree.getType()),
-                wire(tree.getModifiers()),
-                List.of());
+        return member(tree.getName(), tree.getModifiers(), tree.getType(), List.of());
     }
 
     private static Member member(MethodTree tree) {
-        return member(
-                tree.getName().toString(),
-                tree.getModifiers().getAnnotations() + " " + tree.getReturnType(),
-                String.valueOf(tree.getReturnType()),
-                wire(tree.getModifiers()),
-                tree.getParameters().stream().map(ApiChanges::member).toList());
+        var parameters = tree.getParameters().stream().map(ApiChanges::member).toList();
+        return member(tree.getName(), tree.getModifiers(), tree.getReturnType(), parameters);
     }
 
     private static Member member(
-            String name, String all, String type, String wire, List<Member> parameters) {
-        var plain = type.replaceAll("@Nullable\\s*(\\(\\))?\\s*", "");
+            CharSequence name, ModifiersTree modifiers, Tree type, List<Member> parameters) {
+        var all = modifiers.getAnnotations() + " " + type;
+        var plain = String.valueOf(type).replaceAll("@Nullable\\s*(\\(\\))?\\s*", "");
         boolean isNullable = all.replaceAll("<.*", "").contains("Nullable");
-        return new Member(name, unboxed(plain), isNullable, wire, parameters);
+        return new Member(name.toString(), unboxed(plain), isNullable, wire(modifiers), parameters);
     }
 
     /** The annotations that decide what is sent, without their packages. */

@@ -8,6 +8,7 @@ import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 
 import io.doudou.cli.project.Javac.Analysis;
+import io.doudou.cli.project.SourceTree;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,18 +20,19 @@ import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 
 /** A class, interface, enum or record, with its place in the sources. */
-record DeclaredClass(TypeElement type, CompilationUnitTree unit, ClassTree tree) {
+record DeclaredClass(TypeElement type, SourceTree source, ClassTree tree) {
 
     /** All that the sources declare, including nested ones, in the order of their text. */
     static List<DeclaredClass> all(Analysis analysis) {
         var trees = Trees.instance(analysis.task());
         var all = new ArrayList<DeclaredClass>();
         for (var unit : analysis.units()) {
+            var source = new SourceTree(unit, trees.getSourcePositions());
             new TreePathScanner<Void, Void>() {
                 @Override
                 public Void visitClass(ClassTree tree, Void nothing) {
                     if (trees.getElement(getCurrentPath()) instanceof TypeElement type) {
-                        all.add(new DeclaredClass(type, unit, tree));
+                        all.add(new DeclaredClass(type, source, tree));
                     }
                     return super.visitClass(tree, null);
                 }
@@ -50,14 +52,18 @@ record DeclaredClass(TypeElement type, CompilationUnitTree unit, ClassTree tree)
         return type.getQualifiedName().toString();
     }
 
+    CompilationUnitTree unit() {
+        return source.unit();
+    }
+
     Path file() {
-        return Path.of(unit.getSourceFile().toUri());
+        return Path.of(unit().getSourceFile().toUri());
     }
 
     /** The text of the whole file, as the compiler has read it. */
     String fileText() {
         try {
-            return unit.getSourceFile().getCharContent(true).toString();
+            return unit().getSourceFile().getCharContent(true).toString();
         } catch (IOException impossible) {
             throw new UncheckedIOException(impossible);
         }

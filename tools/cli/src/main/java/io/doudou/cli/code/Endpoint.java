@@ -3,15 +3,13 @@ package io.doudou.cli.code;
 import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.NewArrayTree;
 import com.sun.source.tree.VariableTree;
-import com.sun.source.util.SourcePositions;
-import com.sun.source.util.Trees;
 
 import io.doudou.cli.project.Javac;
-import io.doudou.cli.project.Javac.Analysis;
+import io.doudou.cli.project.Names;
+import io.doudou.cli.project.SourceTree;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,7 +75,7 @@ public record Endpoint(
 
     static String nameOf(AnnotationTree annotation) {
         var name = annotation.getAnnotationType().toString();
-        return name.substring(name.lastIndexOf('.') + 1);
+        return Names.simpleName(name);
     }
 
     /** The expressions of an annotation that has one element, which may be an array. */
@@ -92,18 +90,11 @@ public record Endpoint(
                 .toList();
     }
 
-    private record Reader(String path, CompilationUnitTree unit, SourcePositions positions) {
-
-        Reader(String path, Analysis analysis) {
-            this(
-                    path,
-                    analysis.units().getFirst(),
-                    Trees.instance(analysis.task()).getSourcePositions());
-        }
+    private record Reader(String path, SourceTree source) {
 
         List<Endpoint> all() {
             var found = new ArrayList<Endpoint>();
-            for (var declared : unit.getTypeDecls()) {
+            for (var declared : source.unit().getTypeDecls()) {
                 if (declared instanceof ClassTree type) {
                     for (var member : type.getMembers()) {
                         if (member instanceof MethodTree method) {
@@ -147,8 +138,8 @@ public record Endpoint(
             return new Parameter(
                     parameter.getName().toString(),
                     place + parameter.getName(),
-                    (int) positions.getStartPosition(unit, parameter),
-                    (int) positions.getEndPosition(unit, parameter));
+                    source.start(parameter),
+                    source.end(parameter));
         }
     }
 }

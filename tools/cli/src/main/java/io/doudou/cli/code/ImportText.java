@@ -1,9 +1,8 @@
 package io.doudou.cli.code;
 
-import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ImportTree;
-import com.sun.source.tree.Tree;
-import com.sun.source.util.SourcePositions;
+
+import io.doudou.cli.project.SourceTree;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -12,20 +11,20 @@ import java.util.Set;
 /** Finds the position for new imports in a file. */
 final class ImportText {
 
-    private final CompilationUnitTree unit;
-    private final SourcePositions positions;
+    private final SourceTree source;
     private final String file;
 
-    ImportText(CompilationUnitTree unit, SourcePositions positions, String file) {
-        this.unit = unit;
-        this.positions = positions;
+    ImportText(SourceTree source, String file) {
+        this.source = source;
         this.file = file;
     }
 
     /** Inserts imports in alphabetical order. */
     List<Insertion> adding(Set<String> types) {
         var ordinary =
-                unit.getImports().stream().filter(it -> !it.isStatic() && !it.isModule()).toList();
+                source.unit().getImports().stream()
+                        .filter(it -> !it.isStatic() && !it.isModule())
+                        .toList();
         if (types.isEmpty()) {
             return List.of();
         }
@@ -38,8 +37,8 @@ final class ImportText {
             var smaller = imports.stream().filter(it -> name(it).compareTo(type) < 0).toList();
             insertions.add(
                     smaller.isEmpty()
-                            ? new Insertion(start(imports.getFirst()), line(type))
-                            : new Insertion(lineAfter(end(smaller.getLast())), line(type)));
+                            ? new Insertion(source.start(imports.getFirst()), line(type))
+                            : new Insertion(lineAfter(source.end(smaller.getLast())), line(type)));
         }
         return insertions;
     }
@@ -49,13 +48,14 @@ final class ImportText {
      * declaration, else at the start.
      */
     private Insertion firstBlock(Set<String> types) {
+        var unit = source.unit();
         var lines = String.join("", types.stream().map(ImportText::line).toList());
         if (!unit.getImports().isEmpty()) {
-            return new Insertion(lineAfter(end(unit.getImports().getLast())), "\n" + lines);
+            return new Insertion(lineAfter(source.end(unit.getImports().getLast())), "\n" + lines);
         }
         return unit.getPackage() == null
                 ? new Insertion(0, lines + "\n")
-                : new Insertion(lineAfter(end(unit.getPackage())), "\n" + lines);
+                : new Insertion(lineAfter(source.end(unit.getPackage())), "\n" + lines);
     }
 
     private static String line(String type) {
@@ -64,14 +64,6 @@ final class ImportText {
 
     private static String name(ImportTree tree) {
         return tree.getQualifiedIdentifier().toString();
-    }
-
-    private int start(ImportTree tree) {
-        return (int) positions.getStartPosition(unit, tree);
-    }
-
-    private int end(Tree tree) {
-        return (int) positions.getEndPosition(unit, tree);
     }
 
     /**

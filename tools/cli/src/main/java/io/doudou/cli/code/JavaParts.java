@@ -1,17 +1,14 @@
 package io.doudou.cli.code;
 
 import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
-import com.sun.source.util.SourcePositions;
-import com.sun.source.util.Trees;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Javac;
-import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.SourceText;
+import io.doudou.cli.project.SourceTree;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -50,12 +47,12 @@ record JavaParts(
      * @throws Failure when it has syntax errors
      */
     static JavaParts of(Javac javac, Path root, String path, String text) {
-        return parse(javac, root, path, text, analysis -> new Cutter(analysis, text).parts());
+        return parse(javac, root, path, text, source -> new Cutter(source, text).parts());
     }
 
     /** Reads the syntax tree of a file, or fails as {@link #of} does. */
     static <T> T parse(
-            Javac javac, Path root, String path, String text, Function<Analysis, T> reader) {
+            Javac javac, Path root, String path, String text, Function<SourceTree, T> reader) {
         return javac.parse(
                 SourceText.of(root.resolve(path), text),
                 (analysis, compilation) -> {
@@ -64,23 +61,17 @@ record JavaParts(
                                 path + " has syntax errors, so no file was changed",
                                 compilation.errors().stream().map(it -> it.format(root)).toList());
                     }
-                    return reader.apply(analysis);
+                    return reader.apply(SourceTree.of(analysis));
                 });
     }
 
-    private record Cutter(CompilationUnitTree unit, SourcePositions positions, String text) {
-
-        Cutter(Analysis analysis, String text) {
-            this(
-                    analysis.units().getFirst(),
-                    Trees.instance(analysis.task()).getSourcePositions(),
-                    text);
-        }
+    private record Cutter(SourceTree source, String text) {
 
         JavaParts parts() {
+            var unit = source.unit();
             Tree last =
                     unit.getImports().isEmpty() ? unit.getPackage() : unit.getImports().getLast();
-            int start = last == null ? 0 : afterComment(end(last));
+            int start = last == null ? 0 : afterComment(source.end(last));
             Tree first = unit.getTypeDecls().isEmpty() ? unit : unit.getTypeDecls().getFirst();
             var members = new LinkedHashMap<String, String>();
             var orders = new LinkedHashMap<String, List<String>>();
@@ -96,11 +87,11 @@ record JavaParts(
             int body = body(start);
             int end = body;
             for (var member : type.getMembers()) {
-                if (end(member) > end) {
+                if (source.end(member) > end) {
                     var name = name(member);
                     var key = members.containsKey(name) ? members.size() + name : name;
-                    members.put(key, text.substring(end, end(member)));
-                    end = end(member);
+                    members.put(key, text.substring(end, source.end(member)));
+                    end = source.end(member);
                 }
             }
             addOrders(type, type.getSimpleName().toString(), orders);
@@ -111,10 +102,6 @@ record JavaParts(
                     text.substring(end),
                     type.getKind() == Tree.Kind.RECORD,
                     orders);
-        }
-
-        private int end(Tree tree) {
-            return (int) positions.getEndPosition(unit, tree);
         }
 
         /** A comment in the rest of a line belongs to that line. */

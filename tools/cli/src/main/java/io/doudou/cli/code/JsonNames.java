@@ -3,14 +3,12 @@ package io.doudou.cli.code;
 import com.sun.source.tree.AnnotationTree;
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
-import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
-import com.sun.source.util.Trees;
 
 import io.doudou.cli.project.Javac.Analysis;
+import io.doudou.cli.project.SourceTree;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -26,19 +24,13 @@ public final class JsonNames {
 
     private static final String ANNOTATION = "io.doudou.service.JsonName";
 
-    private final CompilationUnitTree unit;
-    private final SourcePositions positions;
+    private final SourceTree source;
     private final String file;
     private final UnaryOperator<String> names;
     private final List<Edit> edits = new ArrayList<>();
 
-    private JsonNames(
-            CompilationUnitTree unit,
-            SourcePositions positions,
-            String file,
-            UnaryOperator<String> names) {
-        this.unit = unit;
-        this.positions = positions;
+    private JsonNames(SourceTree source, String file, UnaryOperator<String> names) {
+        this.source = source;
         this.file = file;
         this.names = names;
     }
@@ -50,9 +42,7 @@ public final class JsonNames {
      * @param names converts a component name to its JSON name
      */
     public static String set(Analysis analysis, String file, UnaryOperator<String> names) {
-        var positions = Trees.instance(analysis.task()).getSourcePositions();
-        var writer = new JsonNames(analysis.units().getFirst(), positions, file, names);
-        return writer.written();
+        return new JsonNames(SourceTree.of(analysis), file, names).written();
     }
 
     private String written() {
@@ -66,7 +56,7 @@ public final class JsonNames {
                 }
                 return super.visitClass(tree, null);
             }
-        }.scan(unit, null);
+        }.scan(source.unit(), null);
         boolean isNew = edits.stream().anyMatch(edit -> edit.text().startsWith("@"));
         return isNew && !isImported() ? imported(applied()) : applied();
     }
@@ -80,7 +70,7 @@ public final class JsonNames {
                 return;
             }
         }
-        int start = start(component);
+        int start = source.start(component);
         edits.add(new Edit(start, start, "@JsonName(" + quoted + ") "));
     }
 
@@ -89,16 +79,12 @@ public final class JsonNames {
         if (!arguments.isEmpty()) {
             var argument = arguments.getFirst();
             var value = argument instanceof AssignmentTree named ? named.getExpression() : argument;
-            int start = start(value);
-            int end = (int) positions.getEndPosition(unit, value);
+            int start = source.start(value);
+            int end = source.end(value);
             if (!file.substring(start, end).equals(quoted)) {
                 edits.add(new Edit(start, end, quoted));
             }
         }
-    }
-
-    private int start(Tree tree) {
-        return (int) positions.getStartPosition(unit, tree);
     }
 
     private String applied() {
@@ -111,7 +97,7 @@ public final class JsonNames {
     }
 
     private boolean isImported() {
-        return unit.getImports().stream()
+        return source.unit().getImports().stream()
                 .map(each -> each.getQualifiedIdentifier().toString())
                 .anyMatch(name -> name.equals(ANNOTATION) || name.equals("io.doudou.service.*"));
     }
@@ -120,7 +106,7 @@ public final class JsonNames {
      * Adds the import. It is above the first record, so the positions are those of the old text.
      */
     private String imported(String text) {
-        var insertions = new ImportText(unit, positions, file).adding(Set.of(ANNOTATION));
+        var insertions = new ImportText(source, file).adding(Set.of(ANNOTATION));
         return Insertion.applied(text, insertions);
     }
 

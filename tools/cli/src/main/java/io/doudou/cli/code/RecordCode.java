@@ -1,7 +1,5 @@
 package io.doudou.cli.code;
 
-import com.sun.source.util.Trees;
-
 import io.doudou.cli.code.ServiceCode.Addition;
 import io.doudou.cli.project.Javac.Analysis;
 
@@ -16,11 +14,9 @@ import java.util.stream.Collectors;
 public final class RecordCode {
 
     private final Analysis analysis;
-    private final Trees trees;
 
     public RecordCode(Analysis analysis) {
         this.analysis = analysis;
-        this.trees = Trees.instance(analysis.task());
     }
 
     /**
@@ -40,12 +36,12 @@ public final class RecordCode {
 
     private Addition add(DeclaredClass record, List<String> components, Set<String> imports) {
         var unit = record.unit();
-        var positions = trees.getSourcePositions();
+        var source = record.source();
         var last =
                 record.tree().getMembers().stream()
                         .filter(DeclaredClass::isComponent)
-                        .filter(member -> positions.getStartPosition(unit, member) >= 0)
-                        .mapToLong(member -> positions.getEndPosition(unit, member))
+                        .filter(member -> source.start(member) >= 0)
+                        .mapToInt(source::end)
                         .max()
                         .orElseThrow();
         var file = record.fileText();
@@ -55,8 +51,8 @@ public final class RecordCode {
                         .collect(Collectors.joining());
         var missing = new TreeSet<>(imports);
         unit.getImports().forEach(each -> missing.remove(each.getQualifiedIdentifier().toString()));
-        var insertions = new ArrayList<>(List.of(new Insertion((int) last, text)));
-        insertions.addAll(new ImportText(unit, positions, file).adding(missing));
+        var insertions = new ArrayList<>(List.of(new Insertion(last, text)));
+        insertions.addAll(new ImportText(source, file).adding(missing));
         return new Addition(
                 record.file(),
                 components,

@@ -15,6 +15,7 @@ import io.doudou.cli.example.TypeNames;
 import io.doudou.cli.project.Compilation;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Message;
+import io.doudou.cli.project.SourceTree;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -219,22 +220,21 @@ public final class ServiceCode {
     }
 
     private Notice notice(DeclaredClass implementation, InterfaceDifferences.Outdated outdated) {
-        var unit = implementation.unit();
         var tree = trees.getTree(outdated.method());
-        var position = trees.getSourcePositions().getStartPosition(unit, tree);
+        var position = implementation.source().start(tree);
         var line = lineOfName(implementation, position, outdated.method());
         return new Notice(implementation.file(), line, outdated.reason());
     }
 
     /** The line with the name of a method, below its comments and annotations. */
-    private static long lineOfName(DeclaredClass owner, long start, Element method) {
-        var name = owner.fileText().indexOf(method.getSimpleName() + "(", (int) start);
+    private static long lineOfName(DeclaredClass owner, int start, Element method) {
+        var name = owner.fileText().indexOf(method.getSimpleName() + "(", start);
         return owner.unit().getLineMap().getLineNumber(name < 0 ? start : name);
     }
 
     /** All insertions into one file, which may have several classes. */
     private final class FileChange {
-        private final CompilationUnitTree unit;
+        private final SourceTree source;
         private final Path file;
         private final String text;
         private final List<Insertion> insertions = new ArrayList<>();
@@ -244,7 +244,7 @@ public final class ServiceCode {
         private record Added(List<String> methods, Insertion insertion) {}
 
         FileChange(DeclaredClass first) {
-            this.unit = first.unit();
+            this.source = first.source();
             this.file = first.file();
             this.text = first.fileText();
         }
@@ -253,7 +253,7 @@ public final class ServiceCode {
                 DeclaredClass implementation,
                 TypeElement contract,
                 InterfaceDifferences differences) {
-            var names = new TypeNames(elements, unit, implementation.type());
+            var names = new TypeNames(elements, source.unit(), implementation.type());
             var classText = classText(implementation.tree());
             var examples = new ResponseExamples(contract, compilation, new BoxedTypes(types));
             var resources = resources(implementation.type(), differences);
@@ -282,22 +282,16 @@ public final class ServiceCode {
         }
 
         private ClassText classText(ClassTree tree) {
-            var positions = trees.getSourcePositions();
             var members =
                     tree.getMembers().stream()
-                            .map(it -> (int) positions.getStartPosition(unit, it))
-                            .filter(it -> it > positions.getStartPosition(unit, tree))
+                            .map(source::start)
+                            .filter(it -> it > source.start(tree))
                             .toList();
-            return new ClassText(
-                    text,
-                    (int) positions.getStartPosition(unit, tree),
-                    (int) positions.getEndPosition(unit, tree),
-                    members);
+            return new ClassText(text, source.start(tree), source.end(tree), members);
         }
 
         List<Addition> additions() {
-            insertions.addAll(
-                    new ImportText(unit, trees.getSourcePositions(), text).adding(imports));
+            insertions.addAll(new ImportText(source, text).adding(imports));
             var content = Insertion.applied(text, insertions);
             return added.stream().map(it -> addition(it, content)).toList();
         }

@@ -2,6 +2,7 @@ package io.doudou.cli.example;
 
 import io.doudou.cli.project.Compilation;
 import io.doudou.cli.project.Javac.Analysis;
+import io.doudou.cli.project.Names;
 import io.doudou.cli.scaffold.ExampleLogins;
 import io.doudou.cli.scaffold.Skeleton;
 import io.doudou.registry.Registry;
@@ -129,7 +130,7 @@ public final class ExampleTests {
     /** The imports that the body uses; discarded example values may have registered others. */
     private String imports(String body) {
         return names.newImports().stream()
-                .filter(it -> isUsed(it.substring(it.lastIndexOf('.') + 1), body))
+                .filter(it -> isUsed(Names.simpleName(it), body))
                 .map(it -> "import " + it + ";\n")
                 .collect(Collectors.joining());
     }

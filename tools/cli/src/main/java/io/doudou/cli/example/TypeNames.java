@@ -3,6 +3,8 @@ package io.doudou.cli.example;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.ImportTree;
 
+import io.doudou.cli.project.Names;
+
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -64,7 +66,7 @@ public final class TypeNames {
         if (name.endsWith(".*")) {
             wildcards.add(name.substring(0, name.length() - 2));
         } else {
-            imported.put(name.substring(name.lastIndexOf('.') + 1), name);
+            imported.put(Names.simpleName(name), name);
         }
     }
 
@@ -82,7 +84,7 @@ public final class TypeNames {
 
     /** The name of a class that is only on the class path of tests. */
     public String ofTestLibrary(String qualifiedName) {
-        var simple = qualifiedName.substring(qualifiedName.lastIndexOf('.') + 1);
+        var simple = Names.simpleName(qualifiedName);
         return qualifiedName.equals(imported.get(simple)) || canImport(simple, qualifiedName)
                 ? simple
                 : qualifiedName;

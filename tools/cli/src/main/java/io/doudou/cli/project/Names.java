@@ -97,4 +97,14 @@ public record Names(String project, String type, String packageName) {
     public String packagePath() {
         return packageName.replace('.', '/');
     }
+
+    /** The part of a qualified name before its last dot; empty for the unnamed package. */
+    public static String packageOf(String type) {
+        return type.substring(0, Math.max(0, type.lastIndexOf('.')));
+    }
+
+    /** The part of a qualified name after its last dot. */
+    public static String simpleName(String type) {
+        return type.substring(type.lastIndexOf('.') + 1);
+    }
 }

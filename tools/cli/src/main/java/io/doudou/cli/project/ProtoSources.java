@@ -41,7 +41,7 @@ public record ProtoSources(Project project) {
     /** The qualified names of the service interfaces. */
     public List<String> services() {
         return files().stream()
-                .flatMap(file -> SERVICE.matcher(text(file)).results())
+                .flatMap(file -> SERVICE.matcher(SourceText.read(file).text()).results())
                 .map(each -> each.group(1) + "." + each.group(2))
                 .toList();
     }
@@ -52,7 +52,9 @@ public record ProtoSources(Project project) {
                 .filter(
                         module ->
                                 Files.exists(pom(module))
-                                        && text(pom(module)).contains("doudou-protoc"));
+                                        && SourceText.read(pom(module))
+                                                .text()
+                                                .contains("doudou-protoc"));
     }
 
     private static boolean isCurrent(Module module) {
@@ -69,9 +71,5 @@ public record ProtoSources(Project project) {
 
     private static Path pom(Module module) {
         return module.folder().resolve("pom.xml");
-    }
-
-    private static String text(Path file) {
-        return SourceText.read(file).getCharContent(true).toString();
     }
 }

@@ -54,6 +54,10 @@ public final class SourceText extends SimpleJavaFileObject {
         return file;
     }
 
+    public String text() {
+        return text;
+    }
+
     @Override
     public boolean isNameCompatible(String simpleName, Kind kind) {
         return (isSingleFile && SourceVersion.isIdentifier(simpleName)) // not for module-info

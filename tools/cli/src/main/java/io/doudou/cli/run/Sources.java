@@ -1,6 +1,7 @@
 package io.doudou.cli.run;
 
 import io.doudou.cli.project.Module;
+import io.doudou.cli.project.Names;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,12 +40,11 @@ final class Sources {
     }
 
     private static boolean uses(String text, String className) {
-        int dot = className.lastIndexOf('.');
-        var folder = className.substring(0, Math.max(dot, 0));
+        var folder = Names.packageOf(className);
         var isInScope =
                 text.contains("package " + folder + ";")
                         || text.contains("import " + folder + ".*");
-        var name = isInScope ? className.substring(dot + 1) : className;
+        var name = isInScope ? Names.simpleName(className) : className;
         return Pattern.compile("\\b" + Pattern.quote(name) + "(?:[.;]|::)").matcher(text).find();
     }
 

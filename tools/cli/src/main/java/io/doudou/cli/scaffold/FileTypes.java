@@ -1,16 +1,14 @@
 package io.doudou.cli.scaffold;
 
 import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
-import com.sun.source.util.SourcePositions;
-import com.sun.source.util.Trees;
 
 import io.doudou.cli.project.Compilation;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.JavaFile;
 import io.doudou.cli.project.Javac;
+import io.doudou.cli.project.SourceTree;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -57,8 +55,7 @@ record FileTypes(String packageName, String header, List<String> imports, List<T
             var errors = compilation.errors().stream().map(error -> error.format(folder)).toList();
             throw new Failure("it does not compile", errors);
         }
-        var positions = Trees.instance(analysis.task()).getSourcePositions();
-        return new Splitter(file, analysis.units().getFirst(), positions).types();
+        return new Splitter(file, SourceTree.of(analysis)).types();
     }
 
     /** The type to start: the one with the name of the file, or else the first with a main. */
@@ -88,32 +85,35 @@ record FileTypes(String packageName, String header, List<String> imports, List<T
     }
 
     /** Splits a file at the source positions that the compiler reports. */
-    private record Splitter(JavaFile file, CompilationUnitTree unit, SourcePositions positions) {
+    private record Splitter(JavaFile file, SourceTree source) {
 
         FileTypes types() {
+            var unit = source.unit();
             var preamble = new ArrayList<Tree>(unit.getImports());
             if (unit.getPackage() != null) {
                 preamble.addFirst(unit.getPackage());
             }
-            var begin = preamble.isEmpty() ? 0 : start(preamble.getFirst());
-            var end = preamble.isEmpty() ? 0 : end(preamble.getLast());
+            var begin = preamble.isEmpty() ? 0 : source.start(preamble.getFirst());
+            var end = preamble.isEmpty() ? 0 : source.end(preamble.getLast());
             var types = new ArrayList<Type>();
             for (var tree : unit.getTypeDecls()) {
                 if (tree instanceof ClassTree type) {
                     types.add(type(type, end));
-                    end = end(tree);
+                    end = source.end(tree);
                 }
             }
             return new FileTypes(
                     unit.getPackage() == null ? "" : unit.getPackage().getPackageName().toString(),
                     withoutDirectives(text(0, begin)),
-                    unit.getImports().stream().map(it -> text(start(it), end(it))).toList(),
+                    unit.getImports().stream()
+                            .map(it -> text(source.start(it), source.end(it)))
+                            .toList(),
                     types);
         }
 
         private Type type(ClassTree type, int begin) {
             var name = type.getSimpleName().toString();
-            var text = withoutDirectives(text(begin, end(type))).strip();
+            var text = withoutDirectives(text(begin, source.end(type))).strip();
             if (!Pattern.compile("\\b(class|record|enum|interface)\\s+" + name + "\\b")
                     .matcher(text)
                     .find()) {
@@ -124,14 +124,6 @@ record FileTypes(String packageName, String header, List<String> imports, List<T
 
         private static boolean isMain(Tree member) {
             return member instanceof MethodTree method && method.getName().contentEquals("main");
-        }
-
-        private int start(Tree tree) {
-            return (int) positions.getStartPosition(unit, tree);
-        }
-
-        private int end(Tree tree) {
-            return (int) positions.getEndPosition(unit, tree);
         }
 
         private String text(int begin, int end) {

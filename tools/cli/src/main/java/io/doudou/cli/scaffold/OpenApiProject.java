@@ -164,7 +164,7 @@ public record OpenApiProject(
 
     /** The simple name of a library type, unless the document has a schema of that name. */
     private String nameOf(String type) {
-        var simple = type.substring(type.lastIndexOf('.') + 1);
+        var simple = Names.simpleName(type);
         return sources.files().containsKey(simple + ".java") ? type : simple;
     }
 

@@ -97,7 +97,7 @@ public record ProtoProject(Path file, String doudouVersion) {
         for (var service : services) {
             files.add(
                     new Skeleton.File(
-                            folder + simple(service) + "Impl.java",
+                            folder + Names.simpleName(service) + "Impl.java",
                             implementation(names, service)));
         }
         files.add(new Skeleton.File(folder + mainClass() + ".java", main(names, services)));
@@ -139,7 +139,7 @@ public record ProtoProject(Path file, String doudouVersion) {
         public final class %3$sImpl implements %3$s {
         }
         """
-                .formatted(names.packageName(), service, simple(service));
+                .formatted(names.packageName(), service, Names.simpleName(service));
     }
 
     private String main(Names names, List<String> services) {
@@ -155,7 +155,7 @@ public record ProtoProject(Path file, String doudouVersion) {
                         .map(
                                 each ->
                                         ".serve(%1$sRoutes.of(new %1$sImpl()))"
-                                                .formatted(simple(each))
+                                                .formatted(Names.simpleName(each))
                                                 .indent(16))
                         .collect(Collectors.joining());
         return """
@@ -174,9 +174,5 @@ public record ProtoProject(Path file, String doudouVersion) {
         }
         """
                 .formatted(names.packageName(), imports, mainClass(), served);
-    }
-
-    private static String simple(String name) {
-        return name.substring(name.lastIndexOf('.') + 1);
     }
 }

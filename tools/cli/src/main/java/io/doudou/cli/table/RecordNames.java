@@ -1,5 +1,6 @@
 package io.doudou.cli.table;
 
+import io.doudou.cli.project.Names;
 import io.doudou.data.schema.RecordDescription;
 import io.doudou.data.schema.RecordDescription.Column;
 
@@ -70,9 +71,8 @@ public final class RecordNames {
 
     /** The name by which code in a package refers to a class. */
     static String nameIn(String packageName, String qualified) {
-        int dot = qualified.lastIndexOf('.');
-        return qualified.substring(0, Math.max(dot, 0)).equals(packageName)
-                ? qualified.substring(dot + 1)
+        return Names.packageOf(qualified).equals(packageName)
+                ? Names.simpleName(qualified)
                 : qualified;
     }
 

@@ -2,6 +2,7 @@ package io.doudou.cli.table;
 
 import static java.util.stream.Collectors.joining;
 
+import io.doudou.cli.project.Names;
 import io.doudou.data.schema.CheckDefinition;
 import io.doudou.data.schema.IndexDefinition;
 import io.doudou.data.schema.RecordDescription;
@@ -335,7 +336,7 @@ public final class RecordText {
         if (type.contains(".")) {
             imports.add(type);
         }
-        return type.substring(type.lastIndexOf('.') + 1);
+        return Names.simpleName(type);
     }
 
     private static String quoted(String text) {

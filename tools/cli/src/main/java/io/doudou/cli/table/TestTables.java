@@ -3,6 +3,7 @@ package io.doudou.cli.table;
 import static java.util.stream.Collectors.joining;
 
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.Names;
 import io.doudou.data.DatabaseAddress;
 import io.doudou.data.DatabaseOptions;
 import io.doudou.data.schema.Catalog;
@@ -64,10 +65,8 @@ public record TestTables(ProjectTables records) {
         var plan =
                 new Planner(Catalog.of(connection), new Planner.Terms(false, Map.of()))
                         .plan(records.records());
-        try (var statement = connection.createStatement()) {
-            for (var sql : plan.sql()) {
-                statement.execute(sql);
-            }
+        for (var sql : plan.sql()) {
+            ScratchDatabase.execute(connection, sql);
         }
         return true;
     }
@@ -76,16 +75,13 @@ public record TestTables(ProjectTables records) {
     String classes(String packageName) {
         return records.records().stream()
                 .map(RecordDescription::record)
-                .map(name -> isIn(packageName, name) ? simpleName(name) : name)
+                .map(name -> isIn(packageName, name) ? Names.simpleName(name) : name)
                 .map(name -> name + ".class")
                 .collect(joining(", "));
     }
 
     private static boolean isIn(String packageName, String type) {
-        return type.equals(packageName.isEmpty() ? type : packageName + "." + simpleName(type));
-    }
-
-    private static String simpleName(String type) {
-        return type.substring(type.lastIndexOf('.') + 1);
+        return type.equals(
+                packageName.isEmpty() ? type : packageName + "." + Names.simpleName(type));
     }
 }
