@@ -1,4 +1,7 @@
-/** Changes to a user's files that keep every other byte: encoding, line ends and indentation. */
+/**
+ * Changes to a user's files that keep every other byte: encoding, line ends and indentation. New
+ * files are filled from templates.
+ */
 @NullMarked
 package io.doudou.cli.edit;
 

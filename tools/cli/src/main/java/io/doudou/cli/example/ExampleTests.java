@@ -163,7 +163,7 @@ public final class ExampleTests {
     private String fields() {
         var login =
                 login(service)
-                        .map(Examples::quoted)
+                        .map(Expression::quoted)
                         .map("    private static final String LOGIN = %s;\n\n"::formatted)
                         .orElse("");
         return login
@@ -203,7 +203,7 @@ public final class ExampleTests {
                         (option, value) ->
                                 text.append("\n" + " ".repeat(24))
                                         .append(".with(" + options + "." + option + ", ")
-                                        .append(Examples.quoted(value) + ")"));
+                                        .append(Expression.quoted(value) + ")"));
         if (logins.hasSchemeRoles()) {
             text.append("\n" + " ".repeat(24) + ".with(" + options + ".SCHEME_ROLES, true)");
         }
@@ -249,7 +249,7 @@ public final class ExampleTests {
     private String client(ExecutableElement method) {
         return login(method)
                 .filter(own -> !login(service).equals(Optional.of(own)))
-                .map(own -> "client(" + Examples.quoted(own) + ")")
+                .map(own -> "client(" + Expression.quoted(own) + ")")
                 .orElseGet(() -> client(needsLogin(method)));
     }
 

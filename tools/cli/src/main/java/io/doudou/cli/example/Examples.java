@@ -204,7 +204,7 @@ final class Examples {
                     limits.fitted(text).equals(text)
                             && limits.pattern().stream()
                                     .allMatch(pattern -> PatternSample.matches(pattern, text));
-            return fits ? Optional.of(Expression.text(quoted(text))) : Optional.empty();
+            return fits ? Optional.of(Expression.text(Expression.quoted(text))) : Optional.empty();
         }
         if (type.equals("java.lang.Boolean")) {
             return Optional.of(Expression.text(text)).filter(_ -> text.matches("true|false"));
@@ -270,7 +270,7 @@ final class Examples {
     }
 
     static boolean isNullable(ScopeValue known) {
-        return TypeNames.nullable(known.type().getAnnotationMirrors()).isPresent();
+        return TypeNames.isNullable(known.type());
     }
 
     private Expression orElse(ScopeValue sent, ValueRequest request) {
@@ -344,8 +344,9 @@ final class Examples {
             case "java.lang.Float" -> primitive(request, TypeKind.FLOAT);
             case "java.lang.Double" -> primitive(request, TypeKind.DOUBLE);
             case "java.math.BigDecimal" ->
-                    constructorCall(element, quoted(number(request).toPlainString()));
-            case "java.math.BigInteger" -> constructorCall(element, quoted(whole(number(request))));
+                    constructorCall(element, Expression.quoted(number(request).toPlainString()));
+            case "java.math.BigInteger" ->
+                    constructorCall(element, Expression.quoted(whole(number(request))));
             case "java.util.Optional" -> optional(request, element, type);
             case "java.util.OptionalInt" ->
                     create(element, ".of", primitive(request, TypeKind.INT));
@@ -405,17 +406,7 @@ final class Examples {
                         .filter(pattern -> !PatternSample.matches(pattern, fitted))
                         .flatMap(PatternSample::of)
                         .orElse(fitted);
-        return Expression.text(quoted(text));
-    }
-
-    static String quoted(String text) {
-        var escaped =
-                text.replace("\\", "\\\\")
-                        .replace("\"", "\\\"")
-                        .replace("\n", "\\n")
-                        .replace("\r", "\\r")
-                        .replace("\t", "\\t");
-        return "\"" + escaped + "\"";
+        return Expression.text(Expression.quoted(text));
     }
 
     private Expression constructorCall(TypeElement type, String argument) {
@@ -431,7 +422,7 @@ final class Examples {
             return Expression.call(names.of(element) + ".empty", List.of());
         }
         var content = value(request.element(type.getTypeArguments().getFirst()));
-        return content.flat().equals("null")
+        return content.isNull()
                 ? Expression.call(names.of(element) + ".empty", List.of())
                 : create(element, ".of", content);
     }
@@ -442,7 +433,7 @@ final class Examples {
         }
         var element = value(request.element(type.getTypeArguments().getFirst()));
         var elements =
-                element.flat().equals("null")
+                element.isNull()
                         ? List.<Expression>of()
                         : Collections.nCopies(
                                 name.endsWith("Set") ? 1 : Math.max(1, request.limits().minSize()),
@@ -460,7 +451,7 @@ final class Examples {
             return Expression.call(name, List.of());
         }
         var value = value(request.element(type.getTypeArguments().get(1)));
-        return value.flat().equals("null")
+        return value.isNull()
                 ? Expression.call(name, List.of())
                 : Expression.call(
                         name, List.of(key(request, type.getTypeArguments().getFirst()), value));
@@ -479,7 +470,7 @@ final class Examples {
 
     private String bytes() {
         var charset = names.of("java.nio.charset.StandardCharsets");
-        return quoted(CONTENT) + ".getBytes(" + charset + ".UTF_8)";
+        return Expression.quoted(CONTENT) + ".getBytes(" + charset + ".UTF_8)";
     }
 
     private Expression constant(TypeElement type) {
@@ -605,7 +596,7 @@ final class Examples {
                         content,
                         request.name(),
                         request.limits(),
-                        TypeNames.nullable(content.getAnnotationMirrors()).isPresent(),
+                        TypeNames.isNullable(content),
                         request.declaredExample(),
                         request.enclosing());
         return create(element, ".to", value(inner));
@@ -646,7 +637,7 @@ final class Examples {
                 if (isSent && new BoxedTypes(types).name(component.asType()).equals(CHANGE)) {
                     var content = ((DeclaredType) component.asType()).getTypeArguments().getFirst();
                     var value = Expression.text(accessor.flat() + ".orElse(null)");
-                    if (TypeNames.nullable(content.getAnnotationMirrors()).isPresent()) {
+                    if (TypeNames.isNullable(content)) {
                         known.add(new ScopeValue(name, content, value, true));
                     }
                 }

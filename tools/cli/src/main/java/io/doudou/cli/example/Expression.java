@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
  * @param head the whole text, or the part of a call before its parenthesis, such as {@code List.of}
  * @param call whether parentheses with the arguments follow
  */
-record Expression(String head, boolean call, List<Expression> arguments) {
+public record Expression(String head, boolean call, List<Expression> arguments) {
 
     private static final int COLUMNS = 100;
 
@@ -25,8 +25,24 @@ record Expression(String head, boolean call, List<Expression> arguments) {
         return call(head, List.of(arguments).stream().map(Expression::text).toList());
     }
 
+    /** A string literal of Java. */
+    public static String quoted(String text) {
+        var escaped =
+                text.replace("\\", "\\\\")
+                        .replace("\"", "\\\"")
+                        .replace("\n", "\\n")
+                        .replace("\r", "\\r")
+                        .replace("\t", "\\t");
+        return "\"" + escaped + "\"";
+    }
+
     boolean isNull() {
         return !call && head.equals("null");
+    }
+
+    /** The same expression behind some text, such as the parameters of a lambda. */
+    Expression after(String prefix) {
+        return new Expression(prefix + head, call, arguments);
     }
 
     /** On one line. */
@@ -55,5 +71,10 @@ record Expression(String head, boolean call, List<Expression> arguments) {
         return arguments.stream()
                 .map(it -> deeper + it.format(deeper, deeper.length() + 1, step))
                 .collect(Collectors.joining(",\n", head + "(\n", ")"));
+    }
+
+    /** The lines of a statement that begins with {@code start} and ends with this expression. */
+    String statement(String start, String indent, String step) {
+        return indent + start + format(indent, indent.length() + start.length() + 1, step) + ";\n";
     }
 }

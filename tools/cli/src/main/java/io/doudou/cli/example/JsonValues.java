@@ -93,7 +93,7 @@ record JsonValues(TypeNames names) {
         var name = type.getQualifiedName().toString();
         var factory = name.equals("java.util.UUID") ? ".fromString(" : ".parse(";
         return normalized(name, text)
-                .map(it -> Expression.text(names.of(type) + factory + Examples.quoted(it) + ")"));
+                .map(it -> Expression.text(names.of(type) + factory + Expression.quoted(it) + ")"));
     }
 
     private static Optional<String> normalized(String type, String text) {
@@ -123,7 +123,7 @@ record JsonValues(TypeNames names) {
                 ? Optional.of(
                         Expression.call(
                                 names.of("java.util.Base64") + ".getDecoder().decode",
-                                Examples.quoted(text)))
+                                Expression.quoted(text)))
                 : Optional.empty();
     }
 
@@ -132,13 +132,14 @@ record JsonValues(TypeNames names) {
         return switch (json) {
             case Json.Text(var text) ->
                     Expression.text(
-                            Examples.quoted(text.substring(0, Math.min(text.length(), TEXT_MAX))));
+                            Expression.quoted(
+                                    text.substring(0, Math.min(text.length(), TEXT_MAX))));
             case Json.Literal(var token) when token.matches("-?\\d{1,18}") ->
                     Expression.text(token + "L");
             case Json.Literal literal when literal.isNumber() ->
                     Expression.call(
                             "new " + names.of("java.math.BigDecimal"),
-                            Examples.quoted(literal.token()));
+                            Expression.quoted(literal.token()));
             case Json.Literal(var token) -> Expression.text(token);
             case Json.Elements(var elements) ->
                     Expression.call(
@@ -161,7 +162,7 @@ record JsonValues(TypeNames names) {
         var arguments = new ArrayList<Expression>();
         boolean isShort = entries.size() <= PAIRS_MAX;
         for (var each : entries.stream().filter(it -> !it.getValue().isNull()).toList()) {
-            var pair = List.of(Expression.text(Examples.quoted(each.getKey())), each.getValue());
+            var pair = List.of(Expression.text(Expression.quoted(each.getKey())), each.getValue());
             arguments.addAll(isShort ? pair : List.of(Expression.call(map + ".entry", pair)));
         }
         return Expression.call(map + (isShort ? ".of" : ".ofEntries"), arguments);

@@ -105,7 +105,7 @@ public final class MethodText {
      */
     private String nullable(ExecutableElement method, int index) {
         var parameter = method.getParameters().get(index);
-        return TypeNames.nullable(parameter.asType().getAnnotationMirrors()).isPresent()
+        return TypeNames.isNullable(parameter.asType())
                 ? ""
                 : TypeNames.nullable(parameter.getAnnotationMirrors())
                         .map(it -> "@" + names.of(it) + " ")
@@ -122,7 +122,7 @@ public final class MethodText {
             var detail = "\"" + method.getSimpleName() + " is not implemented yet\"";
             var fault = "new " + names.of("io.doudou.fault.Fault");
             var exception = Expression.call(fault, "501", "\"not.implemented\"", detail);
-            return statement("throw ", exception, indent, step);
+            return exception.statement("throw ", indent, step);
         }
         var known = new ArrayList<>(stores.lists(method));
         var example = examples.of(method);
@@ -156,7 +156,7 @@ public final class MethodText {
             Optional<ScopeValue> call, Result result, String indent, String step) {
         var callStatement =
                 call.filter(StoreText::hasEffect)
-                        .map(it -> statement("", it.expression(), indent, step))
+                        .map(it -> it.expression().statement("", indent, step))
                         .orElse("");
         if (result.type().getKind() == TypeKind.VOID) {
             return callStatement;
@@ -167,12 +167,7 @@ public final class MethodText {
                         .of(result.type(), result.name(), result.example());
         boolean isUsed =
                 call.filter(it -> value.flat().contains(it.expression().flat())).isPresent();
-        return (isUsed ? "" : callStatement) + statement("return ", value, indent, step);
-    }
-
-    private static String statement(String keyword, Expression value, String indent, String step) {
-        var used = indent.length() + keyword.length() + 1;
-        return indent + keyword + value.format(indent, used, step) + ";\n";
+        return (isUsed ? "" : callStatement) + value.statement("return ", indent, step);
     }
 
     /** The part of a method name that names the result: {@code phone} for {@code getPhone}. */

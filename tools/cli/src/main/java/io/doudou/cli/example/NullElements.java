@@ -45,7 +45,7 @@ record NullElements(BoxedTypes boxes, TypeNames names) {
         var to = element(target);
         return from.isPresent()
                 && to.isPresent()
-                && ((isNullable(from.get()) && !isNullable(to.get()))
+                && ((TypeNames.isNullable(from.get()) && !TypeNames.isNullable(to.get()))
                         || addsNulls(from.get(), to.get()));
     }
 
@@ -53,9 +53,5 @@ record NullElements(BoxedTypes boxes, TypeNames names) {
         return type instanceof DeclaredType declared && !declared.getTypeArguments().isEmpty()
                 ? Optional.of(declared.getTypeArguments().getLast())
                 : Optional.empty();
-    }
-
-    private static boolean isNullable(TypeMirror type) {
-        return TypeNames.nullable(type.getAnnotationMirrors()).isPresent();
     }
 }

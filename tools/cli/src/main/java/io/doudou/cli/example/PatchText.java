@@ -130,7 +130,7 @@ final class PatchText {
                     "!%1$s.isPresent() ? %2$s : %1$s.get() == null ? %3$s : "
                             .formatted(text, kept, isNullable(component) ? "null" : kept);
         }
-        return Expression.call(guard + value.head(), value.arguments());
+        return value.after(guard);
     }
 
     private static boolean isNullable(RecordComponentElement component) {

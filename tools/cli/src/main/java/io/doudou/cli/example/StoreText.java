@@ -65,7 +65,7 @@ public final class StoreText {
         var stored =
                 resources.stream()
                         .flatMap(each -> examples.listed(each).stream().map(it -> put(each, it)))
-                        .map(put -> inner + put.format(inner, inner.length() + 1, step) + ";\n")
+                        .map(put -> put.statement("", inner, step))
                         .collect(Collectors.joining());
         var initializer = Stream.of(indent + "{\n" + stored + indent + "}\n");
         return (stored.isEmpty() ? fields : Stream.concat(fields, initializer)).toList();
@@ -196,7 +196,7 @@ public final class StoreText {
             arguments.add(isKey ? Expression.text(id) : given.orElse(Expression.text(kept)));
         }
         var value = Expression.call("new " + names.of(resource.type()), arguments);
-        var change = new Expression(old + " -> " + value.head(), true, arguments);
+        var change = value.after(old + " -> ");
         var call = Expression.call(resource.field() + method, List.of(Expression.text(id), change));
         return isChanged ? Optional.of(call) : Optional.empty();
     }
@@ -208,10 +208,7 @@ public final class StoreText {
             Expression otherwise) {
         var body =
                 parameters.stream()
-                        .filter(
-                                each ->
-                                        TypeNames.nullable(each.type().getAnnotationMirrors())
-                                                .isPresent())
+                        .filter(each -> TypeNames.isNullable(each.type()))
                         .map(Parameter::name)
                         .filter(name -> call.flat().contains(name + "."))
                         .findFirst()
@@ -241,8 +238,7 @@ public final class StoreText {
         var key = resource.keyName();
         boolean isTaken = sent.stream().anyMatch(each -> each.expression().flat().equals(key));
         var variable = isTaken ? "key" : key;
-        var value = value(resource, variable, sent);
-        return new Expression(variable + " -> " + value.head(), value.call(), value.arguments());
+        return value(resource, variable, sent).after(variable + " -> ");
     }
 
     private Expression value(StoredResource resource, String key, List<ScopeValue> sent) {

@@ -134,7 +134,7 @@ final class TestArguments {
     private Optional<Expression> single(Place place) {
         var type = boxes.name(place.type());
         if (type.equals("java.lang.Object")) {
-            return Optional.of(Expression.text(Examples.quoted(ExampleWords.text(place.name()))));
+            return Optional.of(Expression.text(Expression.quoted(ExampleWords.text(place.name()))));
         }
         var value = place.example().get();
         var text =

@@ -115,8 +115,7 @@ final class TestMethodText {
 
     private static boolean mayReturnNothing(ExecutableElement method) {
         var type = method.getReturnType();
-        return type.getKind() == TypeKind.VOID
-                || TypeNames.nullable(type.getAnnotationMirrors()).isPresent();
+        return type.getKind() == TypeKind.VOID || TypeNames.isNullable(type);
     }
 
     /** The test that a method responds with its example. */
@@ -124,7 +123,7 @@ final class TestMethodText {
         var call = Expression.call(client + "." + method.getSimpleName(), arguments);
         var type = method.getReturnType();
         if (new Examples(types, names, List.of()).of(type, "").isNull()) {
-            var check = Expression.call("assertDoesNotThrow", List.of(lambda(call)));
+            var check = Expression.call("assertDoesNotThrow", List.of(call.after("() -> ")));
             return test(method.getSimpleName() + "Succeeds()", statement("", check));
         }
         var name = method.getSimpleName() + "RespondsWithTheExample()";
@@ -143,7 +142,7 @@ final class TestMethodText {
     private String content() {
         return "assertEquals(%s, new String(result.readAllBytes(), %s.UTF_8))"
                 .formatted(
-                        Examples.quoted(Examples.CONTENT),
+                        Expression.quoted(Examples.CONTENT),
                         names.of("java.nio.charset.StandardCharsets"));
     }
 
@@ -162,7 +161,7 @@ final class TestMethodText {
     String unauthorizedTest(ExecutableElement method, List<Expression> arguments, String client) {
         var call = Expression.call(client + "." + method.getSimpleName(), arguments);
         var fault = Expression.text(names.of("io.doudou.fault.Fault") + ".class");
-        var thrown = Expression.call("assertThrows", List.of(fault, lambda(call)));
+        var thrown = Expression.call("assertThrows", List.of(fault, call.after("() -> ")));
         var status = Expression.call("assertEquals", "401", "fault.status()");
         return test(
                 "callersWithoutALoginAreRefused()",
@@ -179,12 +178,7 @@ final class TestMethodText {
         return "\n%s@%s\n%1$svoid %s {\n%s%1$s}\n".formatted(STEP, annotation, signature, body);
     }
 
-    private static Expression lambda(Expression call) {
-        return new Expression("() -> " + call.head(), true, call.arguments());
-    }
-
     private static String statement(String start, Expression value) {
-        int used = INDENT.length() + start.length() + 1;
-        return INDENT + start + value.format(INDENT, used, STEP) + ";\n";
+        return value.statement(start, INDENT, STEP);
     }
 }

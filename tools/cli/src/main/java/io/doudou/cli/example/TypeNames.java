@@ -130,6 +130,10 @@ public final class TypeNames {
                 .findFirst();
     }
 
+    static boolean isNullable(TypeMirror type) {
+        return nullable(type.getAnnotationMirrors()).isPresent();
+    }
+
     /** Writes the annotation of {@code Outer.Inner} before the last name, where it belongs. */
     private String annotated(TypeElement annotation, String name) {
         var arguments = name.indexOf('<');

@@ -1,20 +1,16 @@
 package io.doudou.cli.kube;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import io.doudou.cli.edit.Templates;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -239,26 +235,11 @@ final class ManifestText {
     }
 
     private String render(String template) {
-        return PLACEHOLDER
-                .matcher(text(template))
-                .replaceAll(placeholder -> Matcher.quoteReplacement(value(placeholder.group(1))))
-                .stripTrailing();
-    }
-
-    private String value(String name) {
-        return Objects.requireNonNull(values.get(name), () -> "no value for " + name);
+        var text = Templates.read(ManifestText.class, template);
+        return Templates.fill(text, PLACEHOLDER, values).stripTrailing();
     }
 
     private static String indented(int columns, String text) {
         return LINE_BEGIN.matcher(text).replaceAll(" ".repeat(columns));
-    }
-
-    private static String text(String template) {
-        try (var in = ManifestText.class.getResourceAsStream(template)) {
-            var bytes = Objects.requireNonNull(in, () -> "no template " + template).readAllBytes();
-            return new String(bytes, UTF_8);
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
     }
 }

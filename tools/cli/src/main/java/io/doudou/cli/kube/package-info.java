@@ -2,8 +2,8 @@
  * Kubernetes support: generates the manifests of a service and applies them with {@code kubectl}.
  *
  * <p>{@link io.doudou.cli.kube.Manifests} writes the files from the templates beside it, with the
- * settings of the project ({@link io.doudou.cli.kube.PodSettings}). Uses {@code project} and {@code
- * shell}; knows nothing of commands.
+ * settings of the project ({@link io.doudou.cli.kube.PodSettings}). Uses {@code edit}, {@code
+ * project} and {@code shell}; knows nothing of commands.
  */
 @NullMarked
 package io.doudou.cli.kube;

@@ -1,17 +1,13 @@
 package io.doudou.cli.scaffold;
 
+import io.doudou.cli.edit.Templates;
 import io.doudou.cli.project.Names;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -139,13 +135,7 @@ public final class Skeleton {
     }
 
     private String filled(String text) {
-        return PLACEHOLDER
-                .matcher(text)
-                .replaceAll(placeholder -> Matcher.quoteReplacement(value(placeholder.group(1))));
-    }
-
-    private String value(String name) {
-        return Objects.requireNonNull(values.get(name), () -> "no value for " + name);
+        return Templates.fill(text, PLACEHOLDER, values);
     }
 
     /** Adds a comment to a new project's POM on what to do if Maven cannot find Doudou. */
@@ -162,11 +152,6 @@ public final class Skeleton {
     }
 
     private static String template(String name) {
-        try (var in = Skeleton.class.getResourceAsStream("skeleton/" + name)) {
-            var bytes = Objects.requireNonNull(in, () -> "no template " + name).readAllBytes();
-            return new String(bytes, StandardCharsets.UTF_8);
-        } catch (IOException broken) {
-            throw new UncheckedIOException(broken);
-        }
+        return Templates.read(Skeleton.class, "skeleton/" + name);
     }
 }

@@ -2,6 +2,7 @@ package io.doudou.cli.table;
 
 import static java.util.stream.Collectors.joining;
 
+import io.doudou.cli.edit.Templates;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.ScalarKind;
@@ -18,7 +19,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -400,11 +400,7 @@ public final class CrudText {
     }
 
     private static String filled(String template, Map<String, String> words) {
-        return WORD.matcher(template)
-                .replaceAll(
-                        found ->
-                                Matcher.quoteReplacement(
-                                        Objects.requireNonNull(words.get(found.group(1)))));
+        return Templates.fill(template, WORD, words);
     }
 
     /** The words that all templates share. */

@@ -1,5 +1,7 @@
 package io.doudou.cli.table;
 
+import static io.doudou.cli.example.Expression.quoted;
+
 import static java.util.stream.Collectors.joining;
 
 import io.doudou.cli.project.Names;
@@ -337,15 +339,5 @@ public final class RecordText {
             imports.add(type);
         }
         return Names.simpleName(type);
-    }
-
-    private static String quoted(String text) {
-        var escaped =
-                text.replace("\\", "\\\\")
-                        .replace("\"", "\\\"")
-                        .replace("\n", "\\n")
-                        .replace("\r", "\\r")
-                        .replace("\t", "\\t");
-        return "\"" + escaped + "\"";
     }
 }
