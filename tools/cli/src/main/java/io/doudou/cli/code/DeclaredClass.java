@@ -8,7 +8,7 @@ import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 
 import io.doudou.cli.project.Javac.Analysis;
-import io.doudou.cli.project.SourceTree;
+import io.doudou.cli.project.SyntaxTree;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -20,14 +20,14 @@ import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 
 /** A class, interface, enum or record, with its place in the sources. */
-record DeclaredClass(TypeElement type, SourceTree source, ClassTree tree) {
+record DeclaredClass(TypeElement type, SyntaxTree source, ClassTree tree) {
 
     /** All that the sources declare, including nested ones, in the order of their text. */
     static List<DeclaredClass> all(Analysis analysis) {
         var trees = Trees.instance(analysis.task());
         var all = new ArrayList<DeclaredClass>();
         for (var unit : analysis.units()) {
-            var source = new SourceTree(unit, trees.getSourcePositions());
+            var source = new SyntaxTree(unit, trees.getSourcePositions());
             new TreePathScanner<Void, Void>() {
                 @Override
                 public Void visitClass(ClassTree tree, Void nothing) {

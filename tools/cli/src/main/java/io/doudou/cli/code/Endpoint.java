@@ -9,7 +9,7 @@ import com.sun.source.tree.VariableTree;
 
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Names;
-import io.doudou.cli.project.SourceTree;
+import io.doudou.cli.project.SyntaxTree;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,7 +90,7 @@ public record Endpoint(
                 .toList();
     }
 
-    private record Reader(String path, SourceTree source) {
+    private record Reader(String path, SyntaxTree source) {
 
         List<Endpoint> all() {
             var found = new ArrayList<Endpoint>();

@@ -2,7 +2,7 @@ package io.doudou.cli.code;
 
 import com.sun.source.tree.ImportTree;
 
-import io.doudou.cli.project.SourceTree;
+import io.doudou.cli.project.SyntaxTree;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -11,10 +11,10 @@ import java.util.Set;
 /** Finds the position for new imports in a file. */
 final class ImportText {
 
-    private final SourceTree source;
+    private final SyntaxTree source;
     private final String file;
 
-    ImportText(SourceTree source, String file) {
+    ImportText(SyntaxTree source, String file) {
         this.source = source;
         this.file = file;
     }

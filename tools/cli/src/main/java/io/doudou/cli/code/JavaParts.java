@@ -8,7 +8,7 @@ import com.sun.source.tree.VariableTree;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.SourceText;
-import io.doudou.cli.project.SourceTree;
+import io.doudou.cli.project.SyntaxTree;
 
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
@@ -52,7 +52,7 @@ record JavaParts(
 
     /** Reads the syntax tree of a file, or fails as {@link #of} does. */
     static <T> T parse(
-            Javac javac, Path root, String path, String text, Function<SourceTree, T> reader) {
+            Javac javac, Path root, String path, String text, Function<SyntaxTree, T> reader) {
         return javac.parse(
                 SourceText.of(root.resolve(path), text),
                 (analysis, compilation) -> {
@@ -61,11 +61,11 @@ record JavaParts(
                                 path + " has syntax errors, so no file was changed",
                                 compilation.errors().stream().map(it -> it.format(root)).toList());
                     }
-                    return reader.apply(SourceTree.of(analysis));
+                    return reader.apply(SyntaxTree.of(analysis));
                 });
     }
 
-    private record Cutter(SourceTree source, String text) {
+    private record Cutter(SyntaxTree source, String text) {
 
         JavaParts parts() {
             var unit = source.unit();

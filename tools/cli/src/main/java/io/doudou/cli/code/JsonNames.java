@@ -8,7 +8,7 @@ import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreeScanner;
 
 import io.doudou.cli.project.Javac.Analysis;
-import io.doudou.cli.project.SourceTree;
+import io.doudou.cli.project.SyntaxTree;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -24,12 +24,12 @@ public final class JsonNames {
 
     private static final String ANNOTATION = "io.doudou.service.JsonName";
 
-    private final SourceTree source;
+    private final SyntaxTree source;
     private final String file;
     private final UnaryOperator<String> names;
     private final List<Edit> edits = new ArrayList<>();
 
-    private JsonNames(SourceTree source, String file, UnaryOperator<String> names) {
+    private JsonNames(SyntaxTree source, String file, UnaryOperator<String> names) {
         this.source = source;
         this.file = file;
         this.names = names;
@@ -42,7 +42,7 @@ public final class JsonNames {
      * @param names converts a component name to its JSON name
      */
     public static String set(Analysis analysis, String file, UnaryOperator<String> names) {
-        return new JsonNames(SourceTree.of(analysis), file, names).written();
+        return new JsonNames(SyntaxTree.of(analysis), file, names).written();
     }
 
     private String written() {

@@ -15,7 +15,7 @@ import io.doudou.cli.example.TypeNames;
 import io.doudou.cli.project.Compilation;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Message;
-import io.doudou.cli.project.SourceTree;
+import io.doudou.cli.project.SyntaxTree;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -234,7 +234,7 @@ public final class ServiceCode {
 
     /** All insertions into one file, which may have several classes. */
     private final class FileChange {
-        private final SourceTree source;
+        private final SyntaxTree source;
         private final Path file;
         private final String text;
         private final List<Insertion> insertions = new ArrayList<>();

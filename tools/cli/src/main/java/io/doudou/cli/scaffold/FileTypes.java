@@ -8,7 +8,7 @@ import io.doudou.cli.project.Compilation;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.JavaFile;
 import io.doudou.cli.project.Javac;
-import io.doudou.cli.project.SourceTree;
+import io.doudou.cli.project.SyntaxTree;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,7 +55,7 @@ record FileTypes(String packageName, String header, List<String> imports, List<T
             var errors = compilation.errors().stream().map(error -> error.format(folder)).toList();
             throw new Failure("it does not compile", errors);
         }
-        return new Splitter(file, SourceTree.of(analysis)).types();
+        return new Splitter(file, SyntaxTree.of(analysis)).types();
     }
 
     /** The type to start: the one with the name of the file, or else the first with a main. */
@@ -85,7 +85,7 @@ record FileTypes(String packageName, String header, List<String> imports, List<T
     }
 
     /** Splits a file at the source positions that the compiler reports. */
-    private record Splitter(JavaFile file, SourceTree source) {
+    private record Splitter(JavaFile file, SyntaxTree source) {
 
         FileTypes types() {
             var unit = source.unit();

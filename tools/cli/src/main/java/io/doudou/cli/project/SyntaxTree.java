@@ -6,11 +6,11 @@ import com.sun.source.util.SourcePositions;
 import com.sun.source.util.Trees;
 
 /** The syntax tree of a file, with the offsets of its nodes in the file's text. */
-public record SourceTree(CompilationUnitTree unit, SourcePositions positions) {
+public record SyntaxTree(CompilationUnitTree unit, SourcePositions positions) {
 
     /** The file that {@link Javac#parse} has read. */
-    public static SourceTree of(Javac.Analysis parsed) {
-        return new SourceTree(
+    public static SyntaxTree of(Javac.Analysis parsed) {
+        return new SyntaxTree(
                 parsed.units().getFirst(), Trees.instance(parsed.task()).getSourcePositions());
     }
 
