@@ -4,6 +4,7 @@ import io.doudou.generator.check.Checks;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
+import io.doudou.generator.read.Annotations;
 import io.doudou.generator.read.Comments;
 import io.doudou.generator.read.ElementOrigin;
 import io.doudou.generator.read.ImplementationReader;
@@ -195,19 +196,12 @@ public final class DoudouProcessor extends AbstractProcessor {
 
     /** Whether the type has {@code @Service}. */
     static boolean isService(TypeElement type) {
-        return hasAnnotation(type, SERVICE);
-    }
-
-    private static boolean hasAnnotation(TypeElement type, String annotationName) {
-        return type.getAnnotationMirrors().stream()
-                .map(annotation -> (TypeElement) annotation.getAnnotationType().asElement())
-                .anyMatch(
-                        annotation -> annotation.getQualifiedName().contentEquals(annotationName));
+        return Annotations.has(type, SERVICE);
     }
 
     private void process(TypeElement type, Options options, boolean isLastRound) {
         try {
-            boolean isBuildable = hasAnnotation(type, BuildableRecords.ANNOTATION);
+            boolean isBuildable = Annotations.has(type, BuildableRecords.ANNOTATION);
             if (isBuildable && !processBuildable(type, isLastRound)) {
                 return;
             }
@@ -215,7 +209,7 @@ public final class DoudouProcessor extends AbstractProcessor {
                 processPacked(type, options, isLastRound);
             } else if (isService(type)) {
                 processService(type, options, isLastRound);
-            } else if (hasAnnotation(type, TABLE)) {
+            } else if (Annotations.has(type, TABLE)) {
                 processTable(type, options, isLastRound);
             } else if (!isBuildable) {
                 processTopics(type, options, isLastRound);

@@ -1,5 +1,7 @@
 package io.doudou.generator;
 
+import io.doudou.generator.read.Annotations;
+
 import java.util.Set;
 
 import javax.annotation.processing.Messager;
@@ -38,7 +40,6 @@ final class MisplacedTools {
         return method.getEnclosingElement() instanceof TypeElement owner
                 && owner.getKind() == ElementKind.INTERFACE
                 && method.getModifiers().contains(Modifier.ABSTRACT)
-                && method.getAnnotationMirrors().stream()
-                        .noneMatch(each -> each.getAnnotationType().toString().equals(TOPIC));
+                && !Annotations.has(method, TOPIC);
     }
 }

@@ -1,5 +1,7 @@
 package io.doudou.generator;
 
+import io.doudou.generator.read.Annotations;
+
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -52,8 +54,7 @@ final class UncheckedResults {
     }
 
     static boolean isSuppressed(Element element) {
-        return element.getAnnotationMirrors().stream()
-                .filter(each -> is(each, "java.lang.SuppressWarnings"))
+        return Annotations.find(element, "java.lang.SuppressWarnings").stream()
                 .flatMap(each -> each.getElementValues().values().stream())
                 .anyMatch(value -> value.toString().contains(SUPPRESSED));
     }
@@ -80,10 +81,10 @@ final class UncheckedResults {
     }
 
     private static void add(AnnotationMirror annotation, Set<String> names) {
-        var type = (TypeElement) annotation.getAnnotationType().asElement();
-        if (type.getAnnotationMirrors().stream().noneMatch(each -> is(each, CONSTRAINT))) {
+        var type = Annotations.type(annotation);
+        if (!Annotations.has(type, CONSTRAINT)) {
             annotation.getElementValues().values().forEach(value -> addRepeated(value, names));
-        } else if (!is(annotation, NOT_NULL)) {
+        } else if (!Annotations.name(annotation).equals(NOT_NULL)) {
             names.add(type.getSimpleName().toString());
         }
     }
@@ -91,18 +92,7 @@ final class UncheckedResults {
     /** A constraint that is used twice stands in a container annotation. */
     private static void addRepeated(AnnotationValue value, Set<String> names) {
         if (value.getValue() instanceof List<?> values) {
-            for (var each : values) {
-                if (each instanceof AnnotationValue held
-                        && held.getValue() instanceof AnnotationMirror annotation) {
-                    add(annotation, names);
-                }
-            }
+            Annotations.nested(values).forEach(each -> add(each, names));
         }
-    }
-
-    private static boolean is(AnnotationMirror annotation, String name) {
-        return ((TypeElement) annotation.getAnnotationType().asElement())
-                .getQualifiedName()
-                .contentEquals(name);
     }
 }

@@ -31,9 +31,7 @@ final class AccessRuleReader {
     }
 
     static boolean hasRule(Element element) {
-        return element.getAnnotationMirrors().stream()
-                .map(Annotations::name)
-                .anyMatch(RULES::contains);
+        return RULES.stream().anyMatch(name -> Annotations.has(element, name));
     }
 
     /** Records the annotations that decide who may call. */
@@ -46,8 +44,8 @@ final class AccessRuleReader {
     }
 
     AccessRule read(ExecutableElement method, TypeElement service, Site here) {
-        apply(method, context.annotations().ledger());
-        apply(declaring(method, service), context.annotations().ledger());
+        apply(method, context.ledger());
+        apply(declaring(method, service), context.ledger());
         for (var element : List.<Element>of(method, declaring(method, service), service)) {
             var rule = read(element, here);
             if (rule.kind() != AccessRule.Kind.UNSAID) {
@@ -62,8 +60,7 @@ final class AccessRuleReader {
     }
 
     private AccessRule read(Element element, Site here) {
-        var explicit =
-                RULES.stream().filter(name -> context.annotations().has(element, name)).toList();
+        var explicit = RULES.stream().filter(name -> Annotations.has(element, name)).toList();
         if (explicit.size() > 1) {
             context.reportError(
                     here,
@@ -82,8 +79,8 @@ final class AccessRuleReader {
     }
 
     private List<String> roles(Element element) {
-        var annotation = context.annotations().find(element, IN_ROLE).orElseThrow();
-        return Annotations.texts(context.annotations().value(annotation, "value"));
+        var annotation = Annotations.find(element, IN_ROLE).orElseThrow();
+        return Annotations.texts(annotation, "value");
     }
 
     private AccessRule inRole(List<String> roles, Site here) {

@@ -46,7 +46,7 @@ final class AnnotationAudit {
     /** An audit on behalf of {@code root}, which is being compiled. */
     AnnotationAudit(ReaderContext context, TypeElement root) {
         this.context = context;
-        this.ledger = context.annotations().ledger();
+        this.ledger = context.ledger();
         this.json = new JsonAnnotations(context);
         this.root = root;
     }
@@ -148,7 +148,7 @@ final class AnnotationAudit {
     private Optional<UnappliedAnnotation> unapplied(
             Element subject, AnnotationMirror written, AnnotationMirror cause) {
         var family = AnnotationFamily.of(cause).orElseThrow();
-        var name = UnappliedAnnotation.name(cause);
+        var name = Annotations.simpleName(cause);
         var given = Annotations.given(cause);
         boolean isJson = family == AnnotationFamily.JSON;
         var rest = new TreeMap<>(given);
@@ -172,8 +172,7 @@ final class AnnotationAudit {
     private boolean isHandledElsewhere(Element element, AnnotationMirror annotation) {
         for (var at = element; at != null; at = at.getEnclosingElement()) {
             var names =
-                    context.annotations()
-                            .find(at, HANDLED_ELSEWHERE)
+                    Annotations.find(at, HANDLED_ELSEWHERE)
                             .map(each -> Annotations.given(each).get("value"))
                             .orElse("");
             if (List.of(names.split(", ", -1)).contains(Annotations.name(annotation))) {

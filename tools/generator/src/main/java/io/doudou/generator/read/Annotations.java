@@ -21,61 +21,69 @@ import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
-import javax.lang.model.util.Elements;
+import javax.lang.model.util.ElementFilter;
 
 /** Reads annotations by name, so that their classes need not be on the processor path. */
-final class Annotations {
+public final class Annotations {
 
     private static final String ON_WIRE = "io.doudou.service.OnWire";
 
     private static final Set<String> DOUDOU_CONSTRAINTS =
             Set.of("io.doudou.service.MultipleOf", "io.doudou.service.Distinct");
 
-    private final Elements elements;
-    private final AnnotationLedger ledger = new AnnotationLedger();
-
-    Annotations(Elements elements) {
-        this.elements = elements;
-    }
-
-    AnnotationLedger ledger() {
-        return ledger;
-    }
+    private Annotations() {}
 
     /** The annotation of that canonical name. */
-    Optional<? extends AnnotationMirror> find(Element element, String name) {
+    public static Optional<? extends AnnotationMirror> find(Element element, String name) {
         return element.getAnnotationMirrors().stream()
                 .filter(annotation -> name(annotation).equals(name))
                 .findFirst();
     }
 
-    boolean has(Element element, String name) {
+    public static boolean has(Element element, String name) {
         return find(element, name).isPresent();
     }
 
     /** The text {@code value} of the annotation of that name. */
-    Optional<String> text(Element element, String name) {
+    static Optional<String> text(Element element, String name) {
         return find(element, name).map(annotation -> (String) value(annotation, "value"));
     }
 
-    Wire wire(Element element) {
+    static Wire wire(Element element) {
         return find(element, ON_WIRE)
                 .map(each -> Wire.of((int) value(each, "value"), (String) value(each, "type")))
                 .orElse(Wire.NONE);
     }
 
     /** The value of one member, given or default. */
-    Object value(AnnotationMirror annotation, String member) {
-        for (var entry : elements.getElementValuesWithDefaults(annotation).entrySet()) {
-            if (entry.getKey().getSimpleName().contentEquals(member)) {
-                return entry.getValue().getValue();
-            }
-        }
-        throw new IllegalArgumentException(name(annotation) + " has no member " + member);
+    static Object value(AnnotationMirror annotation, String member) {
+        return Optional.ofNullable(explicit(annotation).get(member))
+                .or(() -> defaultValue(type(annotation), member))
+                .orElseThrow(
+                        () ->
+                                new IllegalArgumentException(
+                                        name(annotation) + " has no member " + member))
+                .getValue();
+    }
+
+    /** The members that are written in the annotation, by name. */
+    static Map<String, AnnotationValue> explicit(AnnotationMirror annotation) {
+        var values = new TreeMap<String, AnnotationValue>();
+        annotation
+                .getElementValues()
+                .forEach((name, value) -> values.put(name.getSimpleName().toString(), value));
+        return values;
+    }
+
+    static Optional<AnnotationValue> defaultValue(TypeElement annotation, String member) {
+        return ElementFilter.methodsIn(annotation.getEnclosedElements()).stream()
+                .filter(each -> each.getSimpleName().contentEquals(member))
+                .findFirst()
+                .map(ExecutableElement::getDefaultValue);
     }
 
     /** The annotations inside a member that is an array of annotations. */
-    static List<AnnotationMirror> nested(Object value) {
+    public static List<AnnotationMirror> nested(Object value) {
         var nested = new ArrayList<AnnotationMirror>();
         for (var each : (List<?>) value) {
             if (each instanceof AnnotationValue holder
@@ -97,27 +105,24 @@ final class Annotations {
     }
 
     private static List<AnnotationMirror> repeatedConstraints(AnnotationMirror container) {
-        for (var member : container.getElementValues().entrySet()) {
-            if (member.getKey().getSimpleName().contentEquals("value")
-                    && member.getValue().getValue() instanceof List<?> values
-                    && !isConstraint(container)) {
-                return nested(values).stream().filter(Annotations::isConstraint).toList();
-            }
-        }
-        return List.of();
+        var member = explicit(container).get("value");
+        return member != null
+                        && member.getValue() instanceof List<?> values
+                        && !isConstraint(container)
+                ? nested(values).stream().filter(Annotations::isConstraint).toList()
+                : List.of();
     }
 
     static boolean isConstraint(AnnotationMirror annotation) {
         var name = name(annotation);
         return (name.startsWith("jakarta.validation.constraints.") && !name.endsWith(".List"))
                 || DOUDOU_CONSTRAINTS.contains(name)
-                || type(annotation).getAnnotationMirrors().stream()
-                        .anyMatch(each -> name(each).equals("jakarta.validation.Constraint"));
+                || has(type(annotation), "jakarta.validation.Constraint");
     }
 
     /** The texts inside a member that is an array of them. */
-    static List<String> texts(Object value) {
-        return ((List<?>) value)
+    static List<String> texts(AnnotationMirror annotation, String member) {
+        return ((List<?>) value(annotation, member))
                 .stream().map(each -> (String) ((AnnotationValue) each).getValue()).toList();
     }
 
@@ -167,9 +172,7 @@ final class Annotations {
     /** The attributes that are written out, as texts. This works without the annotation's class. */
     static Map<String, String> given(AnnotationMirror annotation) {
         var given = new TreeMap<String, String>();
-        annotation
-                .getElementValues()
-                .forEach((name, value) -> given.put(name.getSimpleName().toString(), plain(value)));
+        explicit(annotation).forEach((name, value) -> given.put(name, plain(value)));
         return given;
     }
 
@@ -199,11 +202,15 @@ final class Annotations {
         return all;
     }
 
-    static TypeElement type(AnnotationMirror annotation) {
+    public static TypeElement type(AnnotationMirror annotation) {
         return (TypeElement) annotation.getAnnotationType().asElement();
     }
 
-    static String name(AnnotationMirror annotation) {
+    public static String name(AnnotationMirror annotation) {
         return type(annotation).getQualifiedName().toString();
+    }
+
+    static String simpleName(AnnotationMirror annotation) {
+        return type(annotation).getSimpleName().toString();
     }
 }

@@ -28,16 +28,15 @@ final class ApiMetadataReader {
     /** Attributes that are not copied into the document. */
     private static final Set<String> IGNORED = Set.of("extensions", "ref", "variables");
 
-    private final Annotations annotations;
+    private final AnnotationLedger ledger;
 
-    ApiMetadataReader(Annotations annotations) {
-        this.annotations = annotations;
+    ApiMetadataReader(AnnotationLedger ledger) {
+        this.ledger = ledger;
     }
 
     ApiMetadata of(Element service) {
         var definition =
-                annotations
-                        .find(service, SWAGGER + "OpenAPIDefinition")
+                Annotations.find(service, SWAGGER + "OpenAPIDefinition")
                         .map(each -> applied(service, each))
                         .orElse(Map.of());
         var own = all(service, "tags.Tag", "tags.Tags");
@@ -112,9 +111,8 @@ final class ApiMetadataReader {
     /** Reads a repeatable annotation, also from its container annotation. */
     private List<Map<String, Object>> all(Element element, String one, String container) {
         var all = new ArrayList<Map<String, Object>>();
-        annotations.find(element, SWAGGER + one).ifPresent(each -> all.add(applied(element, each)));
-        annotations
-                .find(element, SWAGGER + container)
+        Annotations.find(element, SWAGGER + one).ifPresent(each -> all.add(applied(element, each)));
+        Annotations.find(element, SWAGGER + container)
                 .ifPresent(
                         each ->
                                 list(applied(element, each).get("value"))
@@ -135,10 +133,7 @@ final class ApiMetadataReader {
                         (member, value) -> {
                             var name = member.getSimpleName().toString();
                             if (isCopied.test(name) && attributeNames(value).allMatch(isCopied)) {
-                                annotations
-                                        .ledger()
-                                        .applyAttribute(
-                                                element, Annotations.name(annotation), name);
+                                ledger.applyAttribute(element, Annotations.name(annotation), name);
                             }
                         });
         return members(annotation);

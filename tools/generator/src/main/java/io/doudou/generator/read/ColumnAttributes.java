@@ -27,29 +27,29 @@ record ColumnAttributes(
         Table.Sql sql,
         List<AnnotationMirror> checks) {
 
-    static ColumnAttributes of(Annotations annotations, Element field) {
-        boolean isLarge = annotations.has(field, TableReader.PERSISTENCE + "Lob");
-        var found = annotations.find(field, TableReader.PERSISTENCE + "Column");
+    static ColumnAttributes of(Element field) {
+        boolean isLarge = Annotations.has(field, TableReader.PERSISTENCE + "Lob");
+        var found = Annotations.find(field, TableReader.PERSISTENCE + "Column");
         if (found.isEmpty()) {
             return new ColumnAttributes(
                     "", true, true, 0, 0, 0, -1, isLarge, false, "", Table.Sql.NONE, List.of());
         }
         var column = found.get();
         return new ColumnAttributes(
-                (String) annotations.value(column, "name"),
-                (boolean) annotations.value(column, "insertable"),
-                (boolean) annotations.value(column, "updatable"),
+                (String) Annotations.value(column, "name"),
+                (boolean) Annotations.value(column, "insertable"),
+                (boolean) Annotations.value(column, "updatable"),
                 explicitValue(column, "length"),
                 explicitValue(column, "precision"),
                 explicitValue(column, "scale"),
-                (int) annotations.value(column, "secondPrecision"),
+                (int) Annotations.value(column, "secondPrecision"),
                 isLarge,
-                (boolean) annotations.value(column, "unique"),
-                (String) annotations.value(column, "comment"),
+                (boolean) Annotations.value(column, "unique"),
+                (String) Annotations.value(column, "comment"),
                 new Table.Sql(
-                        (String) annotations.value(column, "columnDefinition"),
-                        (String) annotations.value(column, "options")),
-                Annotations.nested(annotations.value(column, "check")));
+                        (String) Annotations.value(column, "columnDefinition"),
+                        (String) Annotations.value(column, "options")),
+                Annotations.nested(Annotations.value(column, "check")));
     }
 
     /** The name of the column: the given one, or else that of the field in snake case. */
@@ -59,10 +59,7 @@ record ColumnAttributes(
 
     /** An explicitly set number; the annotation's default does not count. */
     private static int explicitValue(AnnotationMirror column, String member) {
-        return column.getElementValues().entrySet().stream()
-                .filter(entry -> entry.getKey().getSimpleName().contentEquals(member))
-                .map(entry -> (Integer) entry.getValue().getValue())
-                .findFirst()
-                .orElse(0);
+        var value = Annotations.explicit(column).get(member);
+        return value == null ? 0 : (int) value.getValue();
     }
 }

@@ -65,12 +65,11 @@ final class ComponentReader {
             var use = withImplicitNull(declared, mirrors);
             var read = hints(component, use, here, mirrors);
             boolean omitsNull =
-                    (context.annotations().has(component, OMIT_NULL)
-                                    || context.annotations().has(record, OMIT_NULL))
-                            && !ForeignReader.isNullIfSet(context.annotations(), component);
+                    (Annotations.has(component, OMIT_NULL) || Annotations.has(record, OMIT_NULL))
+                            && !ForeignReader.isNullIfSet(component);
             var named = xmlNames(component).map(read::inXml).orElse(read);
             var annotated = omitsNull ? named.omittingNull() : named;
-            var wire = context.annotations().wire(component);
+            var wire = Annotations.wire(component);
             boolean isRequired =
                     isRequired(use, wire)
                             && !isImplicitlyNullable(mirrors)
@@ -82,9 +81,7 @@ final class ComponentReader {
                             name,
                             wireName(component),
                             otherNames(component, taken),
-                            isRequired
-                                    || ForeignReader.isRequiredInRequests(
-                                            context.annotations(), component),
+                            isRequired || ForeignReader.isRequiredInRequests(component),
                             use,
                             wire,
                             doc.parameter(name),
@@ -111,8 +108,8 @@ final class ComponentReader {
             List<AnnotationMirror> onField,
             Site site) {
         var all = Stream.concat(mirrors.stream(), onField.stream()).toList();
-        context.annotations().ledger().applyConstraints(component, all);
-        context.annotations().ledger().applyConstraints(component, Annotations.within(component));
+        context.ledger().applyConstraints(component, all);
+        context.ledger().applyConstraints(component, Annotations.within(component));
         var use = types.read(component.asType(), mirrors, site);
         // Older projects compile with a constraint on the field that cannot be checked.
         return onField.isEmpty()
@@ -127,16 +124,14 @@ final class ComponentReader {
             Element component, List<AnnotationMirror> mirrors, boolean isRequired) {
         for (var each : mirrors) {
             if (String.valueOf(isRequired).equals(Annotations.given(each).get("required"))) {
-                context.annotations()
-                        .ledger()
-                        .applyAttribute(component, Annotations.name(each), "required");
+                context.ledger().applyAttribute(component, Annotations.name(each), "required");
             }
         }
     }
 
     private Hints hints(Element component, TypeUse use, Site site, List<AnnotationMirror> mirrors) {
         var annotated = hints.read(component, mirrors, use, site);
-        if (!context.annotations().has(component, OTHER_MEMBERS)) {
+        if (!Annotations.has(component, OTHER_MEMBERS)) {
             return annotated;
         }
         if (use.nullable() || !(use.type() instanceof Type.MapOf map && map.hasStringKeys())) {
@@ -207,28 +202,26 @@ final class ComponentReader {
                     case CAMEL -> name;
                     case SNAKE -> Cases.toSnake(name);
                 };
-        return context.annotations().text(component, JSON_NAME).orElse(derived);
+        return Annotations.text(component, JSON_NAME).orElse(derived);
     }
 
     private Optional<XmlNames> xmlNames(RecordComponentElement component) {
-        return context.annotations()
-                .find(component, XML_NAME)
-                .map(each -> xmlNames(component, each));
+        return Annotations.find(component, XML_NAME).map(each -> xmlNames(component, each));
     }
 
     private XmlNames xmlNames(RecordComponentElement component, AnnotationMirror xml) {
-        var name = (String) context.annotations().value(xml, "value");
+        var name = (String) Annotations.value(xml, "value");
         return new XmlNames(
                 name.isEmpty() ? wireName(component) : name,
-                (String) context.annotations().value(xml, "elements"),
-                (boolean) context.annotations().value(xml, "attribute"));
+                (String) Annotations.value(xml, "elements"),
+                (boolean) Annotations.value(xml, "attribute"));
     }
 
     /** The aliases (other case style, XML name) that no component uses as its primary name. */
     private List<String> otherNames(RecordComponentElement component, Set<String> taken) {
         var name = component.getSimpleName().toString();
         var inJson =
-                context.annotations().has(component, JSON_NAME)
+                Annotations.has(component, JSON_NAME)
                         ? Stream.<String>empty()
                         : Stream.of(name, Cases.toSnake(name));
         return Stream.concat(inJson, xmlNames(component).map(XmlNames::name).stream())

@@ -40,11 +40,8 @@ record ConstraintUse(
     }
 
     static ConstraintUse of(AnnotationMirror annotation) {
-        var given = new TreeMap<String, AnnotationValue>();
-        annotation
-                .getElementValues()
-                .forEach((name, value) -> given.put(name.getSimpleName().toString(), value));
-        return new ConstraintUse(Annotations.type(annotation), given, List.of());
+        return new ConstraintUse(
+                Annotations.type(annotation), Annotations.explicit(annotation), List.of());
     }
 
     String name() {
@@ -61,13 +58,7 @@ record ConstraintUse(
 
     /** An attribute, given or default; empty if the annotation has none of that name. */
     Optional<AnnotationValue> attribute(String name) {
-        return Optional.ofNullable(given.get(name))
-                .or(
-                        () ->
-                                members().stream()
-                                        .filter(each -> each.getSimpleName().contentEquals(name))
-                                        .findFirst()
-                                        .map(ExecutableElement::getDefaultValue));
+        return Optional.ofNullable(given.get(name)).or(() -> Annotations.defaultValue(type, name));
     }
 
     Object value(String name) {
@@ -82,10 +73,7 @@ record ConstraintUse(
 
     /** An annotation on the constraint's declaration. */
     Optional<ConstraintUse> meta(String name) {
-        return type.getAnnotationMirrors().stream()
-                .filter(each -> Annotations.name(each).equals(name))
-                .findFirst()
-                .map(ConstraintUse::of);
+        return Annotations.find(type, name).map(ConstraintUse::of);
     }
 
     /** Whether it is checked when no group is asked for. Parts have the groups of the whole. */

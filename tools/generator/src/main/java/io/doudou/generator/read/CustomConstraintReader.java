@@ -86,7 +86,7 @@ final class CustomConstraintReader {
                         each ->
                                 isHibernateInitializer(each)
                                         || each.getAnnotationMirrors().stream()
-                                                .map(UnappliedAnnotation::name)
+                                                .map(Annotations::simpleName)
                                                 .anyMatch(INJECTING::contains));
     }
 
@@ -132,9 +132,7 @@ final class CustomConstraintReader {
     }
 
     private static boolean isObject(DeclaredType type) {
-        return ((TypeElement) type.asElement())
-                .getQualifiedName()
-                .contentEquals("java.lang.Object");
+        return JavaNames.is(type, "java.lang.Object");
     }
 
     private boolean accepts(TypeMirror accepted, Type type) {
@@ -170,10 +168,7 @@ final class CustomConstraintReader {
             case Type.MapOf _ -> named("java.util.Map");
             case Type.Upload _ -> named("io.doudou.service.Upload");
             case Type.Reference reference ->
-                    context.annotations()
-                            .ledger()
-                            .type(reference.name())
-                            .or(() -> named(reference.name()));
+                    context.ledger().type(reference.name()).or(() -> named(reference.name()));
             default -> Optional.empty();
         };
     }

@@ -118,7 +118,7 @@ final class DeclarationReader {
         }
         var name = unique(instance, element);
         names.put(instance, name);
-        context.annotations().ledger().reach(name, element, site);
+        context.ledger().reach(name, element, site);
         if (name.length() > NAME_MAX) {
             context.reportError(site, "this generic type is infinitely recursive: simplify it");
         } else {
@@ -154,9 +154,9 @@ final class DeclarationReader {
     private boolean isOpen(TypeElement element, Site site) {
         var notSent =
                 element.getEnclosedElements().stream()
-                        .filter(each -> context.annotations().has(each, ForeignReader.NOT_SENT))
+                        .filter(each -> Annotations.has(each, ForeignReader.NOT_SENT))
                         .toList();
-        if (!notSent.stream().allMatch(each -> context.annotations().has(each, IF_UNKNOWN))) {
+        if (!notSent.stream().allMatch(each -> Annotations.has(each, IF_UNKNOWN))) {
             context.reportError(
                     site,
                     element.getSimpleName() + " may have @NotSent only on its @IfUnknown constant");
@@ -168,7 +168,7 @@ final class DeclarationReader {
     private String unknown(TypeElement element, Site site) {
         var marked =
                 element.getEnclosedElements().stream()
-                        .filter(each -> context.annotations().has(each, IF_UNKNOWN))
+                        .filter(each -> Annotations.has(each, IF_UNKNOWN))
                         .map(each -> each.getSimpleName().toString())
                         .toList();
         if (marked.size() > 1) {
@@ -180,7 +180,7 @@ final class DeclarationReader {
     }
 
     private Declaration.Constant constant(Element constant) {
-        var wire = context.annotations().wire(constant);
+        var wire = Annotations.wire(constant);
         var name = constant.getSimpleName().toString();
         return new Declaration.Constant(name, jsonName(constant).orElse(name), wire, doc(constant));
     }
@@ -196,22 +196,20 @@ final class DeclarationReader {
                 read,
                 components.hasOwnConstructor(element),
                 invariants.read(element, read, site),
-                context.annotations().has(element, NO_OTHER_MEMBERS),
+                Annotations.has(element, NO_OTHER_MEMBERS),
                 memberCount(element),
-                context.annotations().text(element, ComponentReader.XML_NAME).orElse(name),
+                Annotations.text(element, ComponentReader.XML_NAME).orElse(name),
                 foreign.read(element, read, site),
                 site.origin());
     }
 
     private Limit.Length memberCount(TypeElement element) {
-        var annotations = context.annotations();
-        return annotations
-                .find(element, "io.doudou.service.MemberCount")
+        return Annotations.find(element, "io.doudou.service.MemberCount")
                 .map(
                         each ->
                                 new Limit.Length(
-                                        (int) annotations.value(each, "min"),
-                                        (int) annotations.value(each, "max")))
+                                        (int) Annotations.value(each, "min"),
+                                        (int) Annotations.value(each, "max")))
                 .orElse(Declaration.RecordType.ANY_COUNT);
     }
 
@@ -221,7 +219,7 @@ final class DeclarationReader {
         var variants = new ArrayList<Declaration.Variant>();
         var unknown = new ArrayList<Type.RecordRef>();
         for (var each : variants(element, arguments, site).distinct().toList()) {
-            if (!context.annotations().has(each.element(), IF_UNKNOWN)) {
+            if (!Annotations.has(each.element(), IF_UNKNOWN)) {
                 variants.add(
                         new Declaration.Variant(tag(each.element(), discriminator), each.type()));
             } else if (each.isDirectlyIn(element)) {
@@ -240,7 +238,7 @@ final class DeclarationReader {
                 discriminator,
                 variants,
                 unknown,
-                context.annotations().has(element, ANY_OF),
+                Annotations.has(element, ANY_OF),
                 site.origin());
     }
 
@@ -317,7 +315,7 @@ final class DeclarationReader {
     }
 
     private Optional<String> jsonName(Element element) {
-        return context.annotations().text(element, ComponentReader.JSON_NAME);
+        return Annotations.text(element, ComponentReader.JSON_NAME);
     }
 
     private String doc(Element element) {

@@ -4,7 +4,6 @@ import io.doudou.generator.model.Success;
 
 import java.util.Optional;
 
-import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 
@@ -17,7 +16,7 @@ final class Envelope {
     private Envelope() {}
 
     static Success.Form of(TypeMirror result) {
-        return switch (name(result)) {
+        return switch (JavaNames.qualified(result)) {
             case CREATED -> Success.Form.CREATED;
             case REPLY -> Success.Form.REPLY;
             default -> Success.Form.PLAIN;
@@ -31,13 +30,6 @@ final class Envelope {
 
     /** Whether the response has only a status and headers, without a body. */
     static boolean isVoid(TypeMirror value) {
-        return name(value).equals("java.lang.Void");
-    }
-
-    private static String name(TypeMirror type) {
-        return type instanceof DeclaredType declared
-                        && declared.asElement() instanceof TypeElement element
-                ? element.getQualifiedName().toString()
-                : "";
+        return JavaNames.is(value, "java.lang.Void");
     }
 }

@@ -20,7 +20,6 @@ import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.Modifier;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
-import javax.lang.model.type.DeclaredType;
 import javax.lang.model.util.ElementFilter;
 
 /** Reads and checks the {@link ForeignRules} of records. */
@@ -65,10 +64,10 @@ final class ForeignReader {
                         annotations(record).stream()
                                 .flatMap(each -> discriminator(each, components, site).stream())
                                 .toList(),
-                        names(record, each -> context.annotations().has(each, NOT_SENT)),
-                        names(record, each -> isNullIfSet(context.annotations(), each)),
-                        names(record, each -> context.annotations().has(each, READ_ONLY)),
-                        names(record, each -> context.annotations().has(each, WRITE_ONLY)));
+                        names(record, each -> Annotations.has(each, NOT_SENT)),
+                        names(record, each -> isNullIfSet(each)),
+                        names(record, each -> Annotations.has(each, READ_ONLY)),
+                        names(record, each -> Annotations.has(each, WRITE_ONLY)));
         if (remainder.isEmpty() && !rules.nullIfSet().isEmpty()) {
             context.reportError(
                     site, "@NullIfSet needs a Remainder as the last component of " + name(record));
@@ -79,40 +78,34 @@ final class ForeignReader {
     }
 
     static boolean isRemainder(RecordComponentElement component) {
-        return hasType(component, REMAINDER);
+        return JavaNames.is(component.asType(), REMAINDER);
     }
 
     static boolean isUnknownFields(RecordComponentElement component) {
-        return hasType(component, "io.doudou.codec.UnknownFields");
+        return JavaNames.is(component.asType(), "io.doudou.codec.UnknownFields");
     }
 
-    private static boolean hasType(RecordComponentElement component, String name) {
-        return component.asType() instanceof DeclaredType type
-                && ((TypeElement) type.asElement()).getQualifiedName().contentEquals(name);
-    }
-
-    static boolean isNullIfSet(Annotations annotations, RecordComponentElement component) {
-        return annotations.has(component, "io.doudou.service.NullIfSet");
+    static boolean isNullIfSet(RecordComponentElement component) {
+        return Annotations.has(component, "io.doudou.service.NullIfSet");
     }
 
     /** Whether a component has {@code @WriteOnly(required = true)}. */
-    static boolean isRequiredInRequests(Annotations annotations, RecordComponentElement component) {
-        return annotations
-                .find(component, WRITE_ONLY)
-                .filter(each -> (boolean) annotations.value(each, "required"))
+    static boolean isRequiredInRequests(RecordComponentElement component) {
+        return Annotations.find(component, WRITE_ONLY)
+                .filter(each -> (boolean) Annotations.value(each, "required"))
                 .isPresent();
     }
 
     /** The strings that a record has in a discriminator member; empty if it names none. */
     List<String> tags(TypeElement record, String member) {
         return annotations(record).stream()
-                .filter(each -> context.annotations().value(each, "member").equals(member))
-                .flatMap(each -> texts(each, "value").stream())
+                .filter(each -> Annotations.value(each, "member").equals(member))
+                .flatMap(each -> Annotations.texts(each, "value").stream())
                 .toList();
     }
 
     private void checkToString(TypeElement record, Site site) {
-        var secrets = names(record, each -> context.annotations().has(each, WRITE_ONLY));
+        var secrets = names(record, each -> Annotations.has(each, WRITE_ONLY));
         if (!secrets.isEmpty()
                 && ElementFilter.methodsIn(record.getEnclosedElements()).stream()
                         .noneMatch(ForeignReader::isOwnToString)) {
@@ -148,23 +141,23 @@ final class ForeignReader {
     }
 
     private List<? extends AnnotationMirror> annotations(TypeElement record) {
-        var repeated = context.annotations().find(record, DISCRIMINATOR + ".List");
+        var repeated = Annotations.find(record, DISCRIMINATOR + ".List");
         return repeated.isPresent()
-                ? Annotations.nested(context.annotations().value(repeated.get(), "value"))
-                : context.annotations().find(record, DISCRIMINATOR).stream().toList();
+                ? Annotations.nested(Annotations.value(repeated.get(), "value"))
+                : Annotations.find(record, DISCRIMINATOR).stream().toList();
     }
 
     private Optional<Discriminator> discriminator(
             AnnotationMirror annotation, List<Component> components, Site site) {
-        var member = (String) context.annotations().value(annotation, "member");
-        boolean isAssumed = (boolean) context.annotations().value(annotation, "assumed");
+        var member = (String) Annotations.value(annotation, "member");
+        boolean isAssumed = (boolean) Annotations.value(annotation, "assumed");
         var component =
                 components.stream()
                         .filter(each -> !each.hints().isFlattened())
                         .filter(each -> each.wireName().equals(member))
                         .findFirst();
-        var values = new ArrayList<Object>(texts(annotation, "value"));
-        for (var each : texts(annotation, "literal")) {
+        var values = new ArrayList<Object>(Annotations.texts(annotation, "value"));
+        for (var each : Annotations.texts(annotation, "literal")) {
             if (NUMBER.matcher(each).matches()) {
                 values.add(new BigDecimal(each));
             } else if (each.equals("true") || each.equals("false")) {
@@ -186,10 +179,6 @@ final class ForeignReader {
     private Optional<Discriminator> refuse(Site site, String member, String reason) {
         context.reportError(site, "the @Discriminator \"" + member + "\" " + reason);
         return Optional.empty();
-    }
-
-    private List<String> texts(AnnotationMirror annotation, String member) {
-        return Annotations.texts(context.annotations().value(annotation, member));
     }
 
     private static Set<String> names(TypeElement record, Predicate<RecordComponentElement> test) {

@@ -41,8 +41,8 @@ final class HintReader {
         if (defaultValue.isEmpty() && example.isEmpty()) {
             return Hints.NONE;
         }
-        context.annotations().ledger().applyAttribute(element, SWAGGER + "media.Schema", "example");
-        context.annotations().ledger().applyAttribute(element, SWAGGER + "Parameter", "example");
+        context.ledger().applyAttribute(element, SWAGGER + "media.Schema", "example");
+        context.ledger().applyAttribute(element, SWAGGER + "Parameter", "example");
         defaultValue.ifPresent(text -> checkDefault(text, use, site));
         example.ifPresent(text -> checkExample(text, ExampleText.subject(use), site));
         return new Hints(defaultValue, example, List.of());
@@ -51,7 +51,7 @@ final class HintReader {
     private Optional<String> text(List<AnnotationMirror> mirrors, String name, String member) {
         return mirrors.stream()
                 .filter(annotation -> Annotations.name(annotation).equals(name))
-                .map(annotation -> (String) context.annotations().value(annotation, member))
+                .map(annotation -> (String) Annotations.value(annotation, member))
                 .filter(text -> !text.isEmpty() || name.equals(DEFAULT))
                 .findFirst();
     }

@@ -56,12 +56,11 @@ public final class ImplementationReader extends ModelReader {
     }
 
     private boolean isContract(TypeElement type) {
-        var annotations = reading.annotations();
         return type.getKind() == ElementKind.INTERFACE
-                && (annotations.has(type, ServiceReader.SERVICE)
+                && (Annotations.has(type, ServiceReader.SERVICE)
                         || hasRoutes(type)
                         || type.getEnclosedElements().stream()
-                                .anyMatch(each -> annotations.has(each, TopicsReader.TOPIC)));
+                                .anyMatch(each -> Annotations.has(each, TopicsReader.TOPIC)));
     }
 
     /** A class file lacks {@code @Service}, but has the generated routes beside it. */
@@ -197,7 +196,7 @@ public final class ImplementationReader extends ModelReader {
         return isOurs && isServed && found.isDirect()
                 ? "Doudou does not apply the annotations of a class: put @%s on the interface %s"
                         .formatted(
-                                UnappliedAnnotation.name(found.written()),
+                                Annotations.simpleName(found.written()),
                                 contracts.getFirst().getSimpleName())
                 : found.message();
     }

@@ -31,37 +31,34 @@ final class InterfaceSettingsReader {
     }
 
     InterfaceSettings read(TypeElement service, Site site) {
-        var annotations = context.annotations();
-        var status = annotations.find(service, MethodReader.STATUS);
-        if (status.isPresent() && (int) annotations.value(status.get(), "value") != 0) {
+        var status = Annotations.find(service, MethodReader.STATUS);
+        if (status.isPresent() && (int) Annotations.value(status.get(), "value") != 0) {
             context.reportError(site, "a success status can only be set on a method");
         }
         var version =
-                annotations
-                        .find(service, VERSION)
+                Annotations.find(service, VERSION)
                         .map(
                                 each ->
                                         new InterfaceSettings.Version(
-                                                (String) annotations.value(each, "header"),
-                                                (String) annotations.value(each, "value")));
+                                                (String) Annotations.value(each, "header"),
+                                                (String) Annotations.value(each, "value")));
         return new InterfaceSettings(
                 errors(service, site),
                 version,
                 context.elements().isDeprecated(service),
-                isRemote(annotations, service),
-                isRemote(annotations, service)
-                        && annotations.has(service, "io.doudou.service.ExactNumbers"),
-                new ApiMetadataReader(annotations).of(service));
+                isRemote(service),
+                isRemote(service) && Annotations.has(service, "io.doudou.service.ExactNumbers"),
+                new ApiMetadataReader(context.ledger()).of(service));
     }
 
     /** The path prefix of all methods; empty if there is none. */
-    static String path(Annotations annotations, TypeElement service) {
-        return withoutSlash(annotations.text(service, PATH).orElse(""));
+    static String path(TypeElement service) {
+        return withoutSlash(Annotations.text(service, PATH).orElse(""));
     }
 
     /** Whether the service is {@code @Remote}, so that only a client is generated. */
-    static boolean isRemote(Annotations annotations, TypeElement service) {
-        return annotations.has(service, REMOTE);
+    static boolean isRemote(TypeElement service) {
+        return Annotations.has(service, REMOTE);
     }
 
     static String withoutSlash(String path) {
@@ -69,10 +66,9 @@ final class InterfaceSettingsReader {
     }
 
     private Optional<InterfaceSettings.ErrorType> errors(TypeElement service, Site site) {
-        var annotations = context.annotations();
-        var errors = annotations.find(service, ERRORS);
+        var errors = Annotations.find(service, ERRORS);
         if (errors.isEmpty()
-                || !(annotations.value(errors.get(), "value") instanceof DeclaredType type)) {
+                || !(Annotations.value(errors.get(), "value") instanceof DeclaredType type)) {
             return Optional.empty();
         }
         var element = (TypeElement) type.asElement();
@@ -86,7 +82,7 @@ final class InterfaceSettingsReader {
             return Optional.empty();
         }
         Type.RecordRef body = declarations.record(element, List.of(), site);
-        var mediaType = (String) annotations.value(errors.get(), "type");
+        var mediaType = (String) Annotations.value(errors.get(), "type");
         return Optional.of(new InterfaceSettings.ErrorType(body, mediaType));
     }
 

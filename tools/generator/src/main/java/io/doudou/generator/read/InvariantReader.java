@@ -57,7 +57,7 @@ final class InvariantReader {
                 if (!mirrors.isEmpty() && !(isAccessor && type.equals(record))) {
                     var here = context.sources().siteOf(method, type, site);
                     read(method, mirrors, here, invariants);
-                    context.annotations().ledger().applyConstraints(method, mirrors);
+                    context.ledger().applyConstraints(method, mirrors);
                 }
             }
         }
@@ -104,7 +104,7 @@ final class InvariantReader {
 
     /** Reads custom constraints on a record or one of its interfaces. */
     private void readAtType(TypeElement type, Site site, List<Invariant> invariants) {
-        context.annotations().ledger().applyConstraints(type, type.getAnnotationMirrors());
+        context.ledger().applyConstraints(type, type.getAnnotationMirrors());
         var itself = new Type.RecordRef(type.getQualifiedName().toString());
         for (var annotation : Annotations.expandRepeated(type.getAnnotationMirrors())) {
             var use = ConstraintUse.of(annotation);
@@ -183,20 +183,12 @@ final class InvariantReader {
         boolean isDeclared =
                 result.getKind() == TypeKind.DECLARED
                         && result instanceof DeclaredType declared
-                        && (declared.asElement().getKind() != ElementKind.CLASS || isAny(declared))
+                        && (declared.asElement().getKind() != ElementKind.CLASS
+                                || JavaNames.is(declared, "java.lang.Object"))
                         && declared.getTypeArguments().isEmpty();
         return isDeclared
-                ? new Type.RecordRef(
-                        ((TypeElement) ((DeclaredType) result).asElement())
-                                .getQualifiedName()
-                                .toString())
+                ? new Type.RecordRef(JavaNames.qualified(result))
                 : types.read(result, List.of(), here).type();
-    }
-
-    private static boolean isAny(DeclaredType type) {
-        return ((TypeElement) type.asElement())
-                .getQualifiedName()
-                .contentEquals("java.lang.Object");
     }
 
     /** {@code isRangeValid} and {@code getRangeValid} as {@code rangeValid}. */

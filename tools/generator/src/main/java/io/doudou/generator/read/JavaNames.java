@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 
 import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 
 /** Converts compiler types to the class names of the model. */
@@ -30,6 +31,18 @@ final class JavaNames {
     /** Formats a type without package names. */
     static String simple(TypeMirror type) {
         return PACKAGE.matcher(type.toString()).replaceAll("");
+    }
+
+    static boolean is(TypeMirror type, String qualifiedName) {
+        return qualified(type).equals(qualifiedName);
+    }
+
+    /** The qualified name of a class or interface, without arguments; empty for other types. */
+    static String qualified(TypeMirror type) {
+        return type instanceof DeclaredType declared
+                        && declared.asElement() instanceof TypeElement element
+                ? element.getQualifiedName().toString()
+                : "";
     }
 
     private static JavaName within(JavaName outer, String simpleName) {

@@ -26,11 +26,9 @@ final class JsonAnnotations {
             Set.of("JsonIgnore", "JsonbTransient", "Transient", "XmlTransient");
 
     private final ReaderContext context;
-    private final Annotations annotations;
 
     JsonAnnotations(ReaderContext context) {
         this.context = context;
-        this.annotations = context.annotations();
     }
 
     /** Whether an annotation with these attributes keeps a member from being sent or set. */
@@ -97,8 +95,7 @@ final class JsonAnnotations {
     private String wireName(Element element) {
         return element.getKind() == ElementKind.RECORD_COMPONENT
                 ? ComponentReader.wireName(context, element)
-                : annotations
-                        .text(element, ComponentReader.JSON_NAME)
+                : Annotations.text(element, ComponentReader.JSON_NAME)
                         .orElse(element.getSimpleName().toString());
     }
 
@@ -143,6 +140,6 @@ final class JsonAnnotations {
     }
 
     private boolean has(Element element, String ours) {
-        return annotations.has(element, OURS + ours);
+        return Annotations.has(element, OURS + ours);
     }
 }

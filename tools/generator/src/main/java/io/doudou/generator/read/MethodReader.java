@@ -63,7 +63,7 @@ final class MethodReader {
         var form = Envelope.of(method.getReturnType());
         var result = result(method, form, here);
         // They are documented, and have a warning of their own.
-        context.annotations().ledger().applyConstraints(method, Annotations.within(method));
+        context.ledger().applyConstraints(method, Annotations.within(method));
         return new Method(
                 method.getSimpleName().toString(),
                 route.name(),
@@ -77,8 +77,7 @@ final class MethodReader {
                 doc.faults(),
                 thrown(method),
                 accessRules.read(method, service, here),
-                route.verb().isIdempotent()
-                        || context.annotations().has(method, PACKAGE + "Idempotent"),
+                route.verb().isIdempotent() || Annotations.has(method, PACKAGE + "Idempotent"),
                 isDeprecated(method, service),
                 settings(method, service, here),
                 here.origin());
@@ -105,45 +104,43 @@ final class MethodReader {
     }
 
     private MethodSettings settings(ExecutableElement method, TypeElement service, Site here) {
-        var annotations = context.annotations();
-        var types =
-                annotations
-                        .find(method, CONTENT)
-                        .map(each -> Annotations.texts(annotations.value(each, "value")))
-                        .orElse(List.of());
+        var types = texts(method, CONTENT);
         var since = since(method).or(() -> since(service)).filter(MethodReader::isDate).orElse("");
         var sunset = sunset(method, service);
         if (!sunset.isEmpty() && !isDate(sunset)) {
             context.reportError(here, "@Sunset needs a date such as 2027-06-30");
         }
-        var metadata = new ApiMetadataReader(annotations);
+        var metadata = new ApiMetadataReader(context.ledger());
         boolean isAlsoXml =
                 types.size() == 2
                         && types.getFirst().equals("application/json")
                         && types.get(1).endsWith("xml");
         return new MethodSettings(
                 isAlsoXml ? "" : String.join(", ", types),
-                annotations.text(method, PACKAGE + "ResultOnWire").orElse(""),
+                Annotations.text(method, PACKAGE + "ResultOnWire").orElse(""),
                 isAlsoXml ? types.get(1) : "",
-                annotations.has(method, PACKAGE + "Multipart"),
+                Annotations.has(method, PACKAGE + "Multipart"),
                 since,
                 sunset,
                 metadata.tags(method),
                 metadata.security(method),
-                annotations.text(method, SERVER).orElse(""),
+                Annotations.text(method, SERVER).orElse(""),
                 invalidStatus(method, service),
-                RemoteSettingsReader.read(annotations, method),
-                PublicMethods.isPublic(annotations, method, service),
+                RemoteSettingsReader.read(method),
+                PublicMethods.isPublic(method, service),
                 toolName(method),
                 rpcName(method, here),
-                annotations
-                        .find(method, PACKAGE + "HttpRules")
-                        .map(each -> Annotations.texts(annotations.value(each, "value")))
-                        .orElse(List.of()));
+                texts(method, PACKAGE + "HttpRules"));
+    }
+
+    private static List<String> texts(Element method, String annotation) {
+        return Annotations.find(method, annotation)
+                .map(each -> Annotations.texts(each, "value"))
+                .orElse(List.of());
     }
 
     private String rpcName(ExecutableElement method, Site here) {
-        var name = context.annotations().text(method, PACKAGE + "RpcName");
+        var name = Annotations.text(method, PACKAGE + "RpcName");
         if (name.isPresent() && !name.get().matches("[\\w.]*\\w/\\w+")) {
             context.reportError(here, "@RpcName needs a name such as hotel.v1.Rooms/import");
         }
@@ -151,22 +148,19 @@ final class MethodReader {
     }
 
     private String toolName(ExecutableElement method) {
-        return context.annotations()
-                .text(method, PACKAGE + "Tool")
+        return Annotations.text(method, PACKAGE + "Tool")
                 .map(name -> name.isEmpty() ? method.getSimpleName().toString() : name)
                 .orElse("");
     }
 
     private Optional<String> since(Element element) {
-        return context.annotations()
-                .find(element, "java.lang.Deprecated")
-                .map(each -> (String) context.annotations().value(each, "since"));
+        return Annotations.find(element, "java.lang.Deprecated")
+                .map(each -> (String) Annotations.value(each, "since"));
     }
 
     private String sunset(ExecutableElement method, TypeElement service) {
-        return context.annotations()
-                .text(method, PACKAGE + "Sunset")
-                .or(() -> context.annotations().text(service, PACKAGE + "Sunset"))
+        return Annotations.text(method, PACKAGE + "Sunset")
+                .or(() -> Annotations.text(service, PACKAGE + "Sunset"))
                 .orElse("");
     }
 
@@ -182,9 +176,8 @@ final class MethodReader {
 
     /** Reads an attribute of {@code @Status}; 0 if absent. */
     private int status(Element element, String member) {
-        return context.annotations()
-                .find(element, STATUS)
-                .map(status -> (int) context.annotations().value(status, member))
+        return Annotations.find(element, STATUS)
+                .map(status -> (int) Annotations.value(status, member))
                 .orElse(0);
     }
 
@@ -210,7 +203,7 @@ final class MethodReader {
     }
 
     private void refuseTopic(ExecutableElement method, Site here) {
-        if (context.annotations().has(method, TopicsReader.TOPIC)) {
+        if (Annotations.has(method, TopicsReader.TOPIC)) {
             context.reportError(
                     here, "a service cannot have topics: move it to an interface without @Service");
         }
@@ -231,8 +224,7 @@ final class MethodReader {
                 RouteName.of(service.getSimpleName().toString(), name, context.options().paths());
         var explicit = new ArrayList<RouteName>();
         for (var verb : Verb.values()) {
-            context.annotations()
-                    .text(method, PACKAGE + annotation(verb))
+            Annotations.text(method, PACKAGE + annotation(verb))
                     .map(path -> new RouteName(verb, derived.name(), path))
                     .ifPresent(explicit::add);
         }
@@ -241,8 +233,7 @@ final class MethodReader {
         }
         var found = explicit.isEmpty() ? derived : explicit.getFirst();
         var path = pathPrefix(method, service, here) + found.path();
-        if (path.contains("*")
-                && !InterfaceSettingsReader.isRemote(context.annotations(), service)) {
+        if (path.contains("*") && !InterfaceSettingsReader.isRemote(service)) {
             context.report(
                     StricterRule.UNAPPLIED_ANNOTATIONS,
                     here,
@@ -253,19 +244,18 @@ final class MethodReader {
 
     /** The path prefix. */
     private String pathPrefix(ExecutableElement method, TypeElement service, Site here) {
-        var annotations = context.annotations();
-        var server = annotations.find(method, SERVER);
-        if (server.isPresent() && !InterfaceSettingsReader.isRemote(annotations, service)) {
+        var server = Annotations.find(method, SERVER);
+        if (server.isPresent() && !InterfaceSettingsReader.isRemote(service)) {
             context.reportError(here, "only a service with @Remote has methods with @Server");
         }
-        if (annotations.text(method, SERVER).orElse("").equalsIgnoreCase("login")) {
+        if (Annotations.text(method, SERVER).orElse("").equalsIgnoreCase("login")) {
             context.reportError(
                     here, "\"login\" is reserved for the login setting: rename the @Server");
         }
-        return server.map(each -> (String) annotations.value(each, "path"))
+        return server.map(each -> (String) Annotations.value(each, "path"))
                 .filter(path -> !path.isEmpty())
                 .map(InterfaceSettingsReader::withoutSlash)
-                .orElse(InterfaceSettingsReader.path(annotations, service));
+                .orElse(InterfaceSettingsReader.path(service));
     }
 
     private static String annotation(Verb verb) {

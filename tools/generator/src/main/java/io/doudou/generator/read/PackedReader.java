@@ -27,9 +27,7 @@ public final class PackedReader extends ModelReader {
     }
 
     public static boolean appliesTo(TypeElement type) {
-        return type.getEnclosedElements().stream()
-                .flatMap(each -> each.getAnnotationMirrors().stream())
-                .anyMatch(each -> Annotations.name(each).equals(PACKED));
+        return type.getEnclosedElements().stream().anyMatch(each -> Annotations.has(each, PACKED));
     }
 
     /** Reads the interface. The result is valid only if {@link #problems} is empty. */
@@ -62,7 +60,7 @@ public final class PackedReader extends ModelReader {
     }
 
     private Topics.Topic message(ExecutableElement method, Site here) {
-        var name = reading.annotations().text(method, PACKED).orElse("");
+        var name = Annotations.text(method, PACKED).orElse("");
         var use = declarations.types().read(method.getReturnType(), List.of(), here);
         // Only the numbers of a .proto file are the same in every program.
         boolean isMessage =

@@ -39,13 +39,13 @@ final class ParameterReader {
     private static final String DEEP_OBJECT = "io.doudou.service.DeepObject";
     private static final Pattern VARIABLE = Pattern.compile("\\{([^{}/]*)}");
 
-    private final Annotations annotations;
+    private final AnnotationLedger ledger;
     private final DeclarationReader declarations;
     private final QueryRecord queryRecord;
     private final HintReader hints;
 
     ParameterReader(ReaderContext context, DeclarationReader declarations) {
-        this.annotations = context.annotations();
+        this.ledger = context.ledger();
         this.declarations = declarations;
         this.hints = new HintReader(context, declarations);
         this.queryRecord = new QueryRecord(declarations, context.problems());
@@ -75,26 +75,26 @@ final class ParameterReader {
     private Draft draft(VariableElement element, Verb verb, Set<String> variables, Site site) {
         var mirrors = Annotations.ofUse(element, element.asType());
         var use = declarations.types().read(element.asType(), mirrors, site);
-        annotations.ledger().applyConstraints(element, Annotations.within(element));
+        ledger.applyConstraints(element, Annotations.within(element));
         var name = element.getSimpleName().toString();
         var read = hints(element, mirrors, use, site);
-        var hinted = annotations.text(element, SEPARATOR).map(read::separatedBy).orElse(read);
-        var content = annotations.find(element, MethodReader.CONTENT);
+        var hinted = Annotations.text(element, SEPARATOR).map(read::separatedBy).orElse(read);
+        var content = Annotations.find(element, MethodReader.CONTENT);
         if (content.isPresent()) {
-            var types = Annotations.texts(annotations.value(content.get(), "value"));
+            var types = Annotations.texts(content.get(), "value");
             var raw = new Hints(Optional.empty(), Optional.empty(), types);
             return new Draft(name, Place.CONTENT, name, use, Wire.NONE, raw, site);
         }
-        var body = annotations.find(element, BODY);
+        var body = Annotations.find(element, BODY);
         if (body.isPresent()) {
             var types = new ArrayList<String>();
-            types.add((String) annotations.value(body.get(), "value"));
-            types.addAll(Annotations.texts(annotations.value(body.get(), "also")));
+            types.add((String) Annotations.value(body.get(), "value"));
+            types.addAll(Annotations.texts(body.get(), "also"));
             var json = hinted.ofBody(types);
-            return new Draft(name, Place.BODY, name, use, annotations.wire(element), json, site);
+            return new Draft(name, Place.BODY, name, use, Annotations.wire(element), json, site);
         }
-        var header = annotations.text(element, HEADER);
-        var cookie = annotations.text(element, COOKIE);
+        var header = Annotations.text(element, HEADER);
+        var cookie = Annotations.text(element, COOKIE);
         if (header.isPresent()) {
             return new Draft(name, Place.HEADER, header.get(), use, Wire.NONE, hinted, site);
         }
@@ -102,7 +102,7 @@ final class ParameterReader {
             var cookieName = cookie.get().isEmpty() ? name : cookie.get();
             return new Draft(name, Place.COOKIE, cookieName, use, Wire.NONE, hinted, site);
         }
-        var query = annotations.text(element, QUERY);
+        var query = Annotations.text(element, QUERY);
         boolean isDeep = needsCodec(element, use);
         var place =
                 query.isPresent() || (isDeep && !verb.hasBody())
@@ -110,14 +110,14 @@ final class ParameterReader {
                         : isDeep ? Place.FORM : place(name, verb, variables, use);
         var wireName =
                 query.filter(text -> !text.isEmpty())
-                        .or(() -> annotations.text(element, ComponentReader.JSON_NAME))
+                        .or(() -> Annotations.text(element, ComponentReader.JSON_NAME))
                         .orElse(name);
         return new Draft(
                 name,
                 place,
                 wireName,
                 use,
-                annotations.wire(element),
+                Annotations.wire(element),
                 isDeep ? hinted.flattened() : hinted,
                 site);
     }
@@ -125,12 +125,12 @@ final class ParameterReader {
     /** Whether a query parameter or form field is written by way of its JSON. */
     private boolean needsCodec(VariableElement element, TypeUse use) {
         boolean isJsonPart =
-                annotations.has(element, RemoteSettingsReader.PART)
+                Annotations.has(element, RemoteSettingsReader.PART)
                         && !isFile(use)
                         && !use.value().type().is(ScalarKind.STRING);
         return isJsonPart
-                || annotations.has(element, DEEP_OBJECT)
-                || annotations.has(element, RemoteSettingsReader.OTHER_MEMBERS);
+                || Annotations.has(element, DEEP_OBJECT)
+                || Annotations.has(element, RemoteSettingsReader.OTHER_MEMBERS);
     }
 
     private Hints hints(
@@ -138,7 +138,7 @@ final class ParameterReader {
         var read = hints.read(element, mirrors, use, site);
         var method = element.getEnclosingElement();
         var service = method == null ? null : method.getEnclosingElement();
-        return service != null && annotations.has(service, ComponentReader.OMIT_NULL)
+        return service != null && Annotations.has(service, ComponentReader.OMIT_NULL)
                 ? read.omittingNull()
                 : read;
     }

@@ -19,7 +19,7 @@ import javax.lang.model.util.Elements;
 record ReaderContext(
         Elements elements,
         Options options,
-        Annotations annotations,
+        AnnotationLedger ledger,
         SourceFiles sources,
         Problems problems,
         Comments comments) {
@@ -28,7 +28,7 @@ record ReaderContext(
         return new ReaderContext(
                 elements,
                 options,
-                new Annotations(elements),
+                new AnnotationLedger(),
                 new SourceFiles(elements),
                 new Problems(),
                 comments);

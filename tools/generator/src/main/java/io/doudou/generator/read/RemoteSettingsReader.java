@@ -16,30 +16,30 @@ final class RemoteSettingsReader {
 
     private RemoteSettingsReader() {}
 
-    static RemoteSettings read(Annotations annotations, ExecutableElement method) {
+    static RemoteSettings read(ExecutableElement method) {
         var partTypes = new HashMap<String, String>();
         var plainCookies = new HashSet<String>();
         var spread = new HashSet<String>();
         for (var parameter : method.getParameters()) {
             var name = parameter.getSimpleName().toString();
-            annotations.text(parameter, PART).ifPresent(type -> partTypes.put(name, type));
-            if (isPlainCookie(annotations, parameter)) {
+            Annotations.text(parameter, PART).ifPresent(type -> partTypes.put(name, type));
+            if (isPlainCookie(parameter)) {
                 plainCookies.add(name);
             }
-            if (annotations.has(parameter, OTHER_MEMBERS)) {
+            if (Annotations.has(parameter, OTHER_MEMBERS)) {
                 spread.add(name);
             }
         }
         return new RemoteSettings(
-                annotations.text(method, "io.doudou.service.Accept").orElse(""),
-                annotations.has(method, "io.doudou.service.ByStatus"),
+                Annotations.text(method, "io.doudou.service.Accept").orElse(""),
+                Annotations.has(method, "io.doudou.service.ByStatus"),
                 partTypes,
                 plainCookies,
                 spread);
     }
 
-    private static boolean isPlainCookie(Annotations annotations, VariableElement parameter) {
-        return annotations.has(parameter, "io.doudou.service.Cookie")
-                && annotations.has(parameter, "io.doudou.service.PlainCookie");
+    private static boolean isPlainCookie(VariableElement parameter) {
+        return Annotations.has(parameter, "io.doudou.service.Cookie")
+                && Annotations.has(parameter, "io.doudou.service.PlainCookie");
     }
 }

@@ -28,7 +28,6 @@ final class RuleReader {
     private static final int EMBEDDED_DEPTH_MAX = 16;
 
     private final ReaderContext context;
-    private final Annotations annotations;
     private final List<Table.Index> indexes = new ArrayList<>();
     private final List<Table.ForeignKey> foreignKeys = new ArrayList<>();
     private final List<Table.Check> checks = new ArrayList<>();
@@ -36,14 +35,13 @@ final class RuleReader {
 
     RuleReader(ReaderContext context) {
         this.context = context;
-        this.annotations = context.annotations();
     }
 
     /** The name of the table of a record, with its schema in front when one is given. */
     String tableName(TypeElement record) {
-        var table = annotations.find(record, TABLE).orElseThrow();
-        var name = (String) annotations.value(table, "name");
-        var schema = (String) annotations.value(table, "schema");
+        var table = Annotations.find(record, TABLE).orElseThrow();
+        var name = (String) Annotations.value(table, "name");
+        var schema = (String) Annotations.value(table, "schema");
         var given = name.isEmpty() ? Cases.toSnake(record.getSimpleName().toString()) : name;
         return schema.isEmpty() ? given : schema + "." + given;
     }
@@ -55,32 +53,31 @@ final class RuleReader {
             indexes.add(new Table.Index("", true, List.of(column)));
         }
         attributes.checks().forEach(this::addCheck);
-        annotations
-                .find(field, TableReader.PERSISTENCE + "ManyToOne")
+        Annotations.find(field, TableReader.PERSISTENCE + "ManyToOne")
                 .ifPresent(reference -> addReference(column, reference, field, here));
     }
 
     private void addCheck(AnnotationMirror check) {
         checks.add(
                 new Table.Check(
-                        (String) annotations.value(check, "name"),
-                        (String) annotations.value(check, "constraint")));
+                        (String) Annotations.value(check, "name"),
+                        (String) Annotations.value(check, "constraint")));
     }
 
     private void addReference(String column, AnnotationMirror reference, Element field, Site here) {
-        var target = annotations.value(reference, "targetEntity");
+        var target = Annotations.value(reference, "targetEntity");
         if (target instanceof DeclaredType declared
                 && declared.getKind() == TypeKind.DECLARED
                 && declared.asElement() instanceof TypeElement record
-                && annotations.has(record, TABLE)) {
+                && Annotations.has(record, TABLE)) {
             var name = "";
             var options = "";
-            var join = annotations.find(field, TableReader.PERSISTENCE + "JoinColumn");
+            var join = Annotations.find(field, TableReader.PERSISTENCE + "JoinColumn");
             if (join.isPresent()
-                    && annotations.value(join.get(), "foreignKey")
+                    && Annotations.value(join.get(), "foreignKey")
                             instanceof AnnotationMirror key) {
-                name = (String) annotations.value(key, "name");
-                options = (String) annotations.value(key, "options");
+                name = (String) Annotations.value(key, "name");
+                options = (String) Annotations.value(key, "options");
             }
             var referenced = join.map(each -> referenced(each, record, here)).orElse("");
             foreignKeys.add(
@@ -102,7 +99,7 @@ final class RuleReader {
 
     /** The column that a {@code @JoinColumn} names in the other table; empty for its key. */
     private String referenced(AnnotationMirror join, TypeElement record, Site here) {
-        var name = (String) annotations.value(join, "referencedColumnName");
+        var name = (String) Annotations.value(join, "referencedColumnName");
         if (!name.isEmpty() && !hasColumn(record, name, EMBEDDED_DEPTH_MAX)) {
             context.report(
                     UNAPPLIED_TABLE_ATTRIBUTES,
@@ -117,13 +114,11 @@ final class RuleReader {
     private boolean hasColumn(Element record, String name, int depth) {
         for (var field : ElementFilter.fieldsIn(record.getEnclosedElements())) {
             boolean isFound =
-                    annotations.has(field, TableReader.PERSISTENCE + "Embedded")
+                    Annotations.has(field, TableReader.PERSISTENCE + "Embedded")
                             ? depth > 0
                                     && field.asType() instanceof DeclaredType embedded
                                     && hasColumn(embedded.asElement(), name, depth - 1)
-                            : ColumnAttributes.of(annotations, field)
-                                    .nameOf(field)
-                                    .equalsIgnoreCase(name);
+                            : ColumnAttributes.of(field).nameOf(field).equalsIgnoreCase(name);
             if (isFound) {
                 return true;
             }
@@ -132,7 +127,7 @@ final class RuleReader {
     }
 
     private void checkName(AnnotationMirror join, String column, Site here) {
-        var name = (String) annotations.value(join, "name");
+        var name = (String) Annotations.value(join, "name");
         if (!name.isEmpty() && !name.equals(column)) {
             context.report(
                     UNAPPLIED_TABLE_ATTRIBUTES,
@@ -146,30 +141,30 @@ final class RuleReader {
     /** The column that other tables refer to by default. */
     private String keyOf(TypeElement record) {
         return ElementFilter.fieldsIn(record.getEnclosedElements()).stream()
-                .filter(field -> annotations.has(field, TableReader.PERSISTENCE + "Id"))
+                .filter(field -> Annotations.has(field, TableReader.PERSISTENCE + "Id"))
                 .findFirst()
-                .map(field -> ColumnAttributes.of(annotations, field).nameOf(field))
+                .map(field -> ColumnAttributes.of(field).nameOf(field))
                 .orElse("id");
     }
 
     /** Returns all indexes and constraints of the table. */
     Table.Rules of(TypeElement record) {
-        var table = annotations.find(record, TABLE).orElseThrow();
-        for (var index : Annotations.nested(annotations.value(table, "indexes"))) {
+        var table = Annotations.find(record, TABLE).orElseThrow();
+        for (var index : Annotations.nested(Annotations.value(table, "indexes"))) {
             indexes.add(
                     new Table.Index(
-                            (String) annotations.value(index, "name"),
-                            (boolean) annotations.value(index, "unique"),
-                            columns((String) annotations.value(index, "columnList"))));
+                            (String) Annotations.value(index, "name"),
+                            (boolean) Annotations.value(index, "unique"),
+                            columns((String) Annotations.value(index, "columnList"))));
         }
-        for (var unique : Annotations.nested(annotations.value(table, "uniqueConstraints"))) {
+        for (var unique : Annotations.nested(Annotations.value(table, "uniqueConstraints"))) {
             var columns =
-                    Annotations.texts(annotations.value(unique, "columnNames")).stream()
+                    Annotations.texts(unique, "columnNames").stream()
                             .map(this::columnNamed)
                             .toList();
-            indexes.add(new Table.Index((String) annotations.value(unique, "name"), true, columns));
+            indexes.add(new Table.Index((String) Annotations.value(unique, "name"), true, columns));
         }
-        Annotations.nested(annotations.value(table, "check")).forEach(this::addCheck);
+        Annotations.nested(Annotations.value(table, "check")).forEach(this::addCheck);
         return new Table.Rules(indexes, foreignKeys, checks);
     }
 

@@ -65,7 +65,7 @@ public final class ServiceReader extends ModelReader {
     /** The rule of a service replaces those of parents that have no routes of their own. */
     private void applyAccessRules(TypeElement service) {
         var covered = AccessRuleReader.hasRule(service) ? Supertypes.of(service) : Set.of(service);
-        covered.forEach(each -> AccessRuleReader.apply(each, reading.annotations().ledger()));
+        covered.forEach(each -> AccessRuleReader.apply(each, reading.ledger()));
     }
 
     private void checkDeclaration(TypeElement type, Site site) {
@@ -88,7 +88,7 @@ public final class ServiceReader extends ModelReader {
 
     /** The explicit service name, or a derived one: {@code usersvc} for {@code UserService}. */
     private String name(TypeElement type) {
-        var explicit = reading.annotations().text(type, SERVICE).orElse("");
+        var explicit = Annotations.text(type, SERVICE).orElse("");
         var derived = type.getSimpleName().toString().toLowerCase(Locale.ROOT);
         return !explicit.isEmpty() ? explicit : derived.replaceFirst("(?<=.)service$", "svc");
     }
@@ -139,7 +139,7 @@ public final class ServiceReader extends ModelReader {
      * An overridden method's annotations count only if the overriding one repeats or replaces them.
      */
     private void applyRepeated(ExecutableElement method, ExecutableElement overriding) {
-        var ledger = reading.annotations().ledger();
+        var ledger = reading.ledger();
         Annotations.within(overriding).forEach(each -> ledger.apply(method, each));
         if (AccessRuleReader.hasRule(overriding) || overriding.isDefault()) {
             AccessRuleReader.apply(method, ledger);

@@ -106,14 +106,14 @@ public final class TableReader extends ModelReader {
                     "a record with a table must not have type parameters: use concrete types");
         }
         PersistenceAdvice.on(type).forEach(message -> reading.reportError(site, message));
-        new UnappliedAttributes(reading.annotations(), type)
+        new UnappliedAttributes(type)
                 .ofTable()
                 .forEach(message -> reading.report(UNAPPLIED_TABLE_ATTRIBUTES, site, message));
     }
 
     private String comment(TypeElement type) {
-        var table = reading.annotations().find(type, PERSISTENCE + "Table").orElseThrow();
-        var given = (String) reading.annotations().value(table, "comment");
+        var table = Annotations.find(type, PERSISTENCE + "Table").orElseThrow();
+        var given = (String) Annotations.value(table, "comment");
         return given.isEmpty() ? reading.comment(type).text() : given;
     }
 
@@ -127,7 +127,7 @@ public final class TableReader extends ModelReader {
             var here = reading.sources().siteOf(field, record, site);
             PersistenceAdvice.on(field).forEach(message -> reading.reportError(here, message));
             parts.add(
-                    reading.annotations().has(field, PERSISTENCE + "Embedded")
+                    Annotations.has(field, PERSISTENCE + "Embedded")
                             ? embedded(component, here)
                             : column(component, field, doc, here));
         }
@@ -153,7 +153,7 @@ public final class TableReader extends ModelReader {
         var read = declarations.types().read(component.asType(), annotations, here);
         // Constraints apply to input only; a stored row must always be readable.
         var use = new TypeUse(read.type(), read.nullable(), List.of());
-        new UnappliedAttributes(reading.annotations(), field)
+        new UnappliedAttributes(field)
                 .ofColumn(use)
                 .forEach(message -> reading.report(UNAPPLIED_TABLE_ATTRIBUTES, here, message));
         if (use.value().type() instanceof Type.Anything) {
@@ -181,7 +181,7 @@ public final class TableReader extends ModelReader {
             var body = Parameter.body(name, use, here.origin());
             jsonColumnMethods.add(Method.taking(body, name, "", false, here.origin()));
         }
-        var attributes = ColumnAttributes.of(reading.annotations(), field);
+        var attributes = ColumnAttributes.of(field);
         var columnName = attributes.nameOf(field);
         rules.add(columnName, attributes, field, here);
         checkType(field, use, attributes, here);
@@ -208,7 +208,7 @@ public final class TableReader extends ModelReader {
     private void checkType(Element field, TypeUse use, ColumnAttributes attributes, Site here) {
         boolean isWhole =
                 use.type() instanceof Type.Scalar scalar && WHOLE_NUMBERS.contains(scalar.kind());
-        if (!isWhole && reading.annotations().has(field, PERSISTENCE + "GeneratedValue")) {
+        if (!isWhole && Annotations.has(field, PERSISTENCE + "GeneratedValue")) {
             reading.reportError(
                     here,
                     "the database generates only integers: write long, or drop"
@@ -241,16 +241,16 @@ public final class TableReader extends ModelReader {
 
     private Set<Trait> traits(Element field, TypeUse use, ColumnAttributes attributes) {
         var traits = EnumSet.noneOf(Trait.class);
-        boolean isKey = reading.annotations().has(field, PERSISTENCE + "Id");
+        boolean isKey = Annotations.has(field, PERSISTENCE + "Id");
         if (isKey) {
             traits.add(Trait.KEY);
         } else if (use.nullable()) {
             traits.add(Trait.NULLABLE);
         }
-        if (reading.annotations().has(field, PERSISTENCE + "GeneratedValue")) {
+        if (Annotations.has(field, PERSISTENCE + "GeneratedValue")) {
             traits.add(Trait.GENERATED);
         }
-        if (reading.annotations().has(field, PERSISTENCE + "Version")) {
+        if (Annotations.has(field, PERSISTENCE + "Version")) {
             traits.add(Trait.VERSION);
         }
         if (attributes.isUnique()) {

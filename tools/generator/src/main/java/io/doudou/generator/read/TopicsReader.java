@@ -112,7 +112,7 @@ public final class TopicsReader extends ModelReader {
     }
 
     private void readMethod(ExecutableElement method, Site here, List<Topics.Topic> topics) {
-        var name = reading.annotations().text(method, TOPIC);
+        var name = Annotations.text(method, TOPIC);
         if (name.isEmpty()) {
             reading.reportError(
                     here,
@@ -126,7 +126,7 @@ public final class TopicsReader extends ModelReader {
     }
 
     private String key(ExecutableElement method, Site here) {
-        var key = reading.annotations().text(method, KEY).orElse("");
+        var key = Annotations.text(method, KEY).orElse("");
         var event = method.getParameters().getFirst().asType();
         if (!key.isEmpty()
                 && event instanceof DeclaredType declared
@@ -169,7 +169,7 @@ public final class TopicsReader extends ModelReader {
                 declarations
                         .types()
                         .read(event.asType(), Annotations.ofUse(event, event.asType()), at);
-        reading.annotations().ledger().applyConstraints(event, Annotations.within(event));
+        reading.ledger().applyConstraints(event, Annotations.within(event));
         var isEvent = use.type() instanceof Type.RecordRef || use.type() instanceof Type.ChoiceRef;
         if (!reading.problems().isUnresolved() && (!isEvent || use.nullable())) {
             reading.reportError(at, SIGNATURE_MESSAGE);

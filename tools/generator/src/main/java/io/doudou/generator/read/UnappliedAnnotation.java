@@ -18,7 +18,8 @@ record UnappliedAnnotation(
         Map<String, String> attributes) {
 
     boolean hides() {
-        return family == AnnotationFamily.JSON && JsonAnnotations.hides(name(cause), attributes);
+        return family == AnnotationFamily.JSON
+                && JsonAnnotations.hides(Annotations.simpleName(cause), attributes);
     }
 
     boolean isDirect() {
@@ -26,13 +27,13 @@ record UnappliedAnnotation(
     }
 
     String advice() {
-        return Counterparts.of(family, name(cause), attributes);
+        return Counterparts.of(family, Annotations.simpleName(cause), attributes);
     }
 
     /** Speaks only of Doudou, because the compiler cannot know what else reads the annotation. */
     String message() {
         return "Doudou does not apply %s here: %s. If it is for another framework, write @HandledElsewhere(%s.class)"
-                .formatted(subject(), advice(), name(written));
+                .formatted(subject(), advice(), Annotations.simpleName(written));
     }
 
     private String subject() {
@@ -40,11 +41,7 @@ record UnappliedAnnotation(
         return (isPartly ? String.join(", ", attributes.keySet()) + " of @" : "@")
                 + (Annotations.name(cause).startsWith("javax.")
                         ? Annotations.name(cause)
-                        : name(cause))
-                + (isDirect() ? "" : " in @" + name(written));
-    }
-
-    static String name(AnnotationMirror annotation) {
-        return Annotations.type(annotation).getSimpleName().toString();
+                        : Annotations.simpleName(cause))
+                + (isDirect() ? "" : " in @" + Annotations.simpleName(written));
     }
 }

@@ -1,7 +1,6 @@
 package io.doudou.generator.read;
 
 import io.doudou.generator.model.ScalarKind;
-import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 
 import java.util.ArrayList;
@@ -20,11 +19,9 @@ final class UnappliedAttributes {
     private static final String BY_HAND = "drop it, and write the SQL in a migration";
 
     private final Element element;
-    private final Annotations annotations;
     private final List<String> errors = new ArrayList<>();
 
-    UnappliedAttributes(Annotations annotations, Element element) {
-        this.annotations = annotations;
+    UnappliedAttributes(Element element) {
         this.element = element;
     }
 
@@ -58,7 +55,7 @@ final class UnappliedAttributes {
     }
 
     private void checkNested(AnnotationMirror annotation, String member) {
-        for (var nested : Annotations.nested(annotations.value(annotation, member))) {
+        for (var nested : Annotations.nested(Annotations.value(annotation, member))) {
             refuse(nested, BY_HAND, "options");
         }
     }
@@ -68,7 +65,7 @@ final class UnappliedAttributes {
         checkNested(column, "check");
         checkNullable(column, use);
         checkSize(column, use);
-        var options = (String) annotations.value(column, "options");
+        var options = (String) Annotations.value(column, "options");
         if (!SqlOptions.fitColumn(options)) {
             error(
                     column,
@@ -82,7 +79,7 @@ final class UnappliedAttributes {
 
     private void checkNullable(AnnotationMirror column, TypeUse use) {
         if (isGiven(column, "nullable")
-                && !annotations.value(column, "nullable").equals(use.nullable())) {
+                && !Annotations.value(column, "nullable").equals(use.nullable())) {
             error(
                     column,
                     "nullable",
@@ -94,13 +91,14 @@ final class UnappliedAttributes {
         if (isSet(column, "columnDefinition")) {
             return;
         }
-        if (!is(use, ScalarKind.STRING) && !is(use, ScalarKind.BYTES)) {
+        var type = use.value().type();
+        if (!type.is(ScalarKind.STRING) && !type.is(ScalarKind.BYTES)) {
             refuse(
                     column,
                     "only String and byte[] have one: drop it, or write columnDefinition",
                     "length");
         }
-        if (!is(use, ScalarKind.DECIMAL)) {
+        if (!type.is(ScalarKind.DECIMAL)) {
             refuse(
                     column,
                     "only BigDecimal has it: drop it, or write columnDefinition",
@@ -108,13 +106,9 @@ final class UnappliedAttributes {
                     "scale");
         } else if (isGiven(column, "scale")
                 && !isSet(column, "precision")
-                && !annotations.value(column, "scale").equals(2)) {
+                && !Annotations.value(column, "scale").equals(2)) {
             error(column, "scale", "write precision too");
         }
-    }
-
-    private static boolean is(TypeUse use, ScalarKind kind) {
-        return use.value().type() instanceof Type.Scalar scalar && scalar.kind() == kind;
     }
 
     private void checkJoin(AnnotationMirror join, TypeUse use) {
@@ -133,12 +127,12 @@ final class UnappliedAttributes {
                 "comment");
         refuse(join, "a record has one table: drop it", "table");
         checkNullable(join, use);
-        if (annotations.value(join, "foreignKey") instanceof AnnotationMirror key) {
+        if (Annotations.value(join, "foreignKey") instanceof AnnotationMirror key) {
             refuse(key, "write options", "foreignKeyDefinition");
-            if (annotations.value(key, "value").toString().equals("NO_CONSTRAINT")) {
+            if (Annotations.value(key, "value").toString().equals("NO_CONSTRAINT")) {
                 error(key, "value", "for no foreign key, drop @ManyToOne and @JoinColumn");
             }
-            if (!SqlOptions.fitForeignKey((String) annotations.value(key, "options"))) {
+            if (!SqlOptions.fitForeignKey((String) Annotations.value(key, "options"))) {
                 error(key, "options", "write only on delete, on update, deferrable and match");
             }
         }
@@ -147,7 +141,7 @@ final class UnappliedAttributes {
     private void checkGenerated(AnnotationMirror generated) {
         var advice = "a generated column is an identity column: drop it";
         refuse(generated, advice, "generator");
-        if (!annotations.value(generated, "strategy").toString().matches("AUTO|IDENTITY")) {
+        if (!Annotations.value(generated, "strategy").toString().matches("AUTO|IDENTITY")) {
             error(generated, "strategy", advice);
         }
     }
@@ -161,13 +155,12 @@ final class UnappliedAttributes {
     }
 
     private void error(AnnotationMirror annotation, String member, String advice) {
-        var name = annotation.getAnnotationType().asElement().getSimpleName();
+        var name = Annotations.simpleName(annotation);
         errors.add("@%s(%s) is not applied: %s".formatted(name, member, advice));
     }
 
     private static boolean isGiven(AnnotationMirror annotation, String member) {
-        return annotation.getElementValues().keySet().stream()
-                .anyMatch(key -> key.getSimpleName().contentEquals(member));
+        return Annotations.explicit(annotation).containsKey(member);
     }
 
     /** Whether the attribute has another value than its default. */
@@ -182,6 +175,6 @@ final class UnappliedAttributes {
     }
 
     private Optional<? extends AnnotationMirror> find(String name) {
-        return annotations.find(element, TableReader.PERSISTENCE + name);
+        return Annotations.find(element, TableReader.PERSISTENCE + name);
     }
 }
