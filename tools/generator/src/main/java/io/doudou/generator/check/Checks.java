@@ -14,7 +14,7 @@ public final class Checks {
 
     /** Returns all rule violations of a topic interface. */
     public static List<Problem> of(Topics topics) {
-        return Stream.of(TopicRules.of(topics), NameRules.of(topics.contract()))
+        return Stream.of(TopicRules.of(topics), new NameRules().violations(topics.contract()))
                 .flatMap(List::stream)
                 .toList();
     }
@@ -22,17 +22,17 @@ public final class Checks {
     /** Returns all rule violations of a service; empty if there are none. */
     public static List<Problem> of(Service service) {
         return Stream.of(
-                        RouteRules.of(service),
-                        PlaceRules.of(service),
-                        ContentRules.of(service),
-                        FileRules.of(service),
-                        StreamRules.of(service),
-                        StatusRules.of(service),
-                        RemoteRules.of(service),
-                        ChangeRules.of(service),
-                        ToolRules.of(service),
-                        NameRules.of(service))
-                .flatMap(List::stream)
+                        new RouteRules(),
+                        new PlaceRules(),
+                        new ContentRules(),
+                        new FileRules(),
+                        new StreamRules(),
+                        new StatusRules(),
+                        new RemoteRules(),
+                        new ChangeRules(),
+                        new ToolRules(),
+                        new NameRules())
+                .flatMap(rules -> rules.violations(service).stream())
                 .toList();
     }
 }

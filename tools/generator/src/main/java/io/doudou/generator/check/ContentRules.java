@@ -2,22 +2,18 @@ package io.doudou.generator.check;
 
 import io.doudou.generator.model.BodyKind;
 import io.doudou.generator.model.Method;
-import io.doudou.generator.model.Origin;
 import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Place;
-import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.ScalarKind;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Success;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** Checks that the Java type of a body matches its media types. */
-final class ContentRules {
+final class ContentRules extends Rules {
 
     private static final Pattern MEDIA_TYPE = Pattern.compile("[\\w.+-]+/[\\w.+-]+(;.*)?");
     private static final String RAW_TYPES_MESSAGE =
@@ -27,32 +23,27 @@ final class ContentRules {
             Pattern.compile("[\\w.-]+/([\\w.*-]+\\+)?(xml|json)|" + Pattern.quote(FORM));
     private static final Pattern MEDIA_RANGE = Pattern.compile("[\\w.+-]+/\\*|\\*/\\*");
 
-    private final List<Problem> problems = new ArrayList<>();
-
-    private ContentRules() {}
-
-    static List<Problem> of(Service service) {
-        var rules = new ContentRules();
-        service.methods().forEach(rules::check);
-        return rules.problems;
+    @Override
+    void check(Service service) {
+        service.methods().forEach(this::check);
     }
 
     private void check(Method method) {
         if (method.returnsRaw() && (!isRawType(method.result()) || method.result().nullable())) {
-            add(method.origin(), RAW_TYPES_MESSAGE + ", never null");
+            add(method, RAW_TYPES_MESSAGE + ", never null");
         }
         if ((method.returnsRaw() || method.returnsEmptyWithType())
                 && !isMediaType(method.settings().mediaType())) {
-            add(method.origin(), "@Content needs one media type such as \"image/png\" here");
+            add(method, "@Content needs one media type such as \"image/png\" here");
         }
         if (method.returnsXml() && !isPlain(method)) {
             add(
-                    method.origin(),
+                    method,
                     "XML needs a result that can also be JSON, without Created, Reply or"
                             + " @Status(204)");
         }
         if (method.settings().isMultipart() && method.consumes() != BodyKind.MULTIPART) {
-            add(method.origin(), "@Multipart is for a method that takes the fields of a form");
+            add(method, "@Multipart is for a method that takes the fields of a form");
         }
         for (var parameter : method.parameters()) {
             if (parameter.place() == Place.BODY) {
@@ -60,14 +51,14 @@ final class ContentRules {
             }
             if (parameter.place() == Place.CONTENT) {
                 if (!isRawType(parameter.use())) {
-                    add(parameter.origin(), RAW_TYPES_MESSAGE);
+                    add(parameter, RAW_TYPES_MESSAGE);
                 }
                 var types = parameter.hints().mediaTypes();
                 if (types.isEmpty()
                         || !isMediaType(types.getFirst())
                         || !types.stream().allMatch(ContentRules::isMediaTypeOrRange)) {
                     add(
-                            parameter.origin(),
+                            parameter,
                             "@Content needs media types, the one that clients send first:"
                                     + " {\"image/png\", \"image/*\"}");
                 }
@@ -95,9 +86,9 @@ final class ContentRules {
     private void checkAlternativeTypes(Parameter body) {
         for (var type : body.hints().mediaTypes().stream().skip(1).toList()) {
             if (!ALTERNATIVE_TYPE.matcher(type).matches()) {
-                add(body.origin(), "@Body takes forms and XML besides JSON, but not " + type);
+                add(body, "@Body takes forms and XML besides JSON, but not " + type);
             } else if (type.equals(FORM) && !isObject(body.use().value().type())) {
-                add(body.origin(), "a form has named fields: take a record or a Map");
+                add(body, "a form has named fields: take a record or a Map");
             }
         }
     }
@@ -121,9 +112,5 @@ final class ContentRules {
         return use.type() instanceof Type.Raw
                 || use.type().is(ScalarKind.BYTES)
                 || use.type().is(ScalarKind.STRING);
-    }
-
-    private void add(Origin origin, String message) {
-        problems.add(new Problem(origin, message));
     }
 }

@@ -2,29 +2,20 @@ package io.doudou.generator.check;
 
 import io.doudou.generator.model.Origin;
 import io.doudou.generator.model.Parameter;
-import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 
-import java.util.ArrayList;
-import java.util.List;
-
 /** Checks that uploads are parameters and downloads are results, never nested in other types. */
-final class FileRules {
+final class FileRules extends Rules {
 
-    private final List<Problem> problems = new ArrayList<>();
-
-    private FileRules() {}
-
-    static List<Problem> of(Service service) {
-        var rules = new FileRules();
+    @Override
+    void check(Service service) {
         for (var method : service.methods()) {
-            method.parameters().forEach(rules::checkParameter);
-            rules.checkResult(method.result(), method.origin());
+            method.parameters().forEach(this::checkParameter);
+            checkResult(method.result(), method.origin());
         }
-        service.components().forEach(each -> rules.checkInside(each.use(), each.origin()));
-        return rules.problems;
+        service.components().forEach(each -> checkInside(each.use(), each.origin()));
     }
 
     private void checkParameter(Parameter parameter) {
@@ -58,9 +49,5 @@ final class FileRules {
             case Type.Nothing _ -> add(origin, "void is not a value: write a type");
             default -> use.contained().ifPresent(each -> checkInside(each, origin));
         }
-    }
-
-    private void add(Origin origin, String message) {
-        problems.add(new Problem(origin, message));
     }
 }

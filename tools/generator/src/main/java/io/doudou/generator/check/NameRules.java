@@ -2,32 +2,24 @@ package io.doudou.generator.check;
 
 import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Declaration;
-import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
 
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks that the names in a JSON object, and the tags of a sealed interface, are unique. */
-final class NameRules {
+final class NameRules extends Rules {
 
-    private final List<Problem> problems = new ArrayList<>();
-
-    private NameRules() {}
-
-    static List<Problem> of(Service service) {
-        var rules = new NameRules();
+    @Override
+    void check(Service service) {
         for (var declaration : service.declarations()) {
             switch (declaration) {
-                case Declaration.RecordType record -> rules.checkRecord(record);
-                case Declaration.ChoiceType choice -> rules.checkChoice(choice, service);
+                case Declaration.RecordType record -> checkRecord(record);
+                case Declaration.ChoiceType choice -> checkChoice(choice, service);
                 case Declaration.EnumType _ -> {}
             }
         }
-        return rules.problems;
     }
 
     private void checkRecord(Declaration.RecordType record) {
@@ -44,7 +36,7 @@ final class NameRules {
         if (!names.add(name)) {
             var message =
                     "another component is %s as %s too: rename one of them".formatted(verb, name);
-            problems.add(new Problem(component.origin(), message));
+            add(component.origin(), message);
         }
     }
 
@@ -52,11 +44,10 @@ final class NameRules {
         var tags = new HashSet<Object>();
         for (var variant : choice.variants()) {
             if (!tags(choice, variant, service).allMatch(tags::add)) {
-                problems.add(
-                        new Problem(
-                                choice.origin(),
-                                "two records of %s are called %s: give one a @JsonName"
-                                        .formatted(choice.name(), variant.tag())));
+                add(
+                        choice.origin(),
+                        "two records of %s are called %s: give one a @JsonName"
+                                .formatted(choice.name(), variant.tag()));
             }
             if (service.declaration(variant.type()) instanceof Declaration.RecordType record) {
                 checkDiscriminator(choice, record);
@@ -75,7 +66,7 @@ final class NameRules {
         var components = record.components();
         if (components.size() != 1 || !components.getFirst().hints().isFlattened()) {
             var advice = " has @IfUnknown: give it only a map with @OtherMembers";
-            problems.add(new Problem(record.origin(), record.name() + advice));
+            add(record.origin(), record.name() + advice);
         }
     }
 
@@ -84,22 +75,20 @@ final class NameRules {
         if (own.isPresent()) {
             if (!own.get().values().stream().allMatch(String.class::isInstance)) {
                 var advice = " has a discriminator that is not a string: give it @JsonName(\"\")";
-                problems.add(new Problem(choice.origin(), choice.name() + advice));
+                add(choice.origin(), choice.name() + advice);
             }
             return;
         }
         if (record.foreign().remainder().isPresent() && !choice.discriminator().isEmpty()) {
             var advice = " has a Remainder: give it a @Discriminator for ";
-            problems.add(
-                    new Problem(record.origin(), record.name() + advice + choice.discriminator()));
+            add(record.origin(), record.name() + advice + choice.discriminator());
         }
         for (var component : record.components()) {
             if (component.wireName().equals(choice.discriminator())) {
-                problems.add(
-                        new Problem(
-                                component.origin(),
-                                "%s is the discriminator of %s: rename the component"
-                                        .formatted(choice.discriminator(), choice.name())));
+                add(
+                        component.origin(),
+                        "%s is the discriminator of %s: rename the component"
+                                .formatted(choice.discriminator(), choice.name()));
             }
         }
     }

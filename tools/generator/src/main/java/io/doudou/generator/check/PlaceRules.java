@@ -3,14 +3,11 @@ package io.doudou.generator.check;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Place;
-import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.Verb;
 
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
@@ -18,16 +15,11 @@ import java.util.Set;
  * Checks that each parameter's type suits its location (path, query, header, body), and that one
  * request can hold all parameters.
  */
-final class PlaceRules {
+final class PlaceRules extends Rules {
 
-    private final List<Problem> problems = new ArrayList<>();
-
-    private PlaceRules() {}
-
-    static List<Problem> of(Service service) {
-        var rules = new PlaceRules();
-        service.methods().forEach(rules::check);
-        return rules.problems;
+    @Override
+    void check(Service service) {
+        service.methods().forEach(this::check);
     }
 
     private void check(Method method) {
@@ -125,9 +117,5 @@ final class PlaceRules {
         if (!names.add(key)) {
             add(parameter, "another parameter is called " + name + " too: rename one of them");
         }
-    }
-
-    private void add(Parameter parameter, String message) {
-        problems.add(new Problem(parameter.origin(), message));
     }
 }

@@ -4,7 +4,6 @@ import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Place;
-import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.RemoteSettings;
 import io.doudou.generator.model.ScalarKind;
 import io.doudou.generator.model.Service;
@@ -12,27 +11,18 @@ import io.doudou.generator.model.Success;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.Verb;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.regex.Pattern;
 
 /** Checks the annotations that describe a third party's service, and that only those have them. */
-final class RemoteRules {
+final class RemoteRules extends Rules {
 
     private static final Pattern MEDIA_TYPES =
             Pattern.compile("[\\w.*+-]+/[\\w.*+-]+( *[;,][ -~]*)?");
 
-    private final Service service;
-    private final List<Problem> problems = new ArrayList<>();
-
-    private RemoteRules(Service service) {
-        this.service = service;
-    }
-
-    static List<Problem> of(Service service) {
-        var rules = new RemoteRules(service);
-        service.methods().forEach(service.settings().remote() ? rules::check : rules::refuse);
-        return rules.problems;
+    @Override
+    void check(Service service) {
+        service.methods()
+                .forEach(service.settings().remote() ? each -> check(service, each) : this::refuse);
     }
 
     private void refuse(Method method) {
@@ -47,7 +37,7 @@ final class RemoteRules {
         }
     }
 
-    private void check(Method method) {
+    private void check(Service service, Method method) {
         var settings = method.settings().remote();
         var result = method.result().value().type();
         if (method.verb() == Verb.HEAD && !(result instanceof Type.Nothing)) {
@@ -63,7 +53,7 @@ final class RemoteRules {
         if (method.success().isRedirect() && !isAddress) {
             add(method, "the result of a redirect is its address: return a String");
         }
-        if (settings.isByStatus() && !isByStatus(result)) {
+        if (settings.isByStatus() && !isByStatus(service, result)) {
             add(
                     method,
                     "@ByStatus needs a record with a nullable component for each body, such as"
@@ -73,7 +63,7 @@ final class RemoteRules {
         method.parameters().forEach(each -> check(each, settings));
     }
 
-    private boolean isByStatus(Type result) {
+    private static boolean isByStatus(Service service, Type result) {
         if (!(result instanceof Type.RecordRef reference)) {
             return false;
         }
@@ -105,13 +95,5 @@ final class RemoteRules {
                 && !(isMap && parameter.hints().isFlattened())) {
             add(parameter, "@OtherMembers is for a Map<String, ...> in the query or a form");
         }
-    }
-
-    private void add(Method method, String message) {
-        problems.add(new Problem(method.origin(), message));
-    }
-
-    private void add(Parameter parameter, String message) {
-        problems.add(new Problem(parameter.origin(), message));
     }
 }

@@ -3,10 +3,8 @@ package io.doudou.generator.check;
 import io.doudou.generator.model.BodyKind;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Place;
-import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,7 +12,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Checks that routes are well-formed, match parameters, and are unique unless {@code @Remote}. */
-final class RouteRules {
+final class RouteRules extends Rules {
 
     /** Segments of a URL's path without escapes (RFC 3986, 3.3), or one variable. */
     private static final Pattern PATH =
@@ -25,21 +23,16 @@ final class RouteRules {
 
     private static final Pattern VARIABLE = Pattern.compile("\\{([^{}/]*)}");
 
-    private final List<Problem> problems = new ArrayList<>();
-
-    private RouteRules() {}
-
-    static List<Problem> of(Service service) {
-        var rules = new RouteRules();
+    @Override
+    void check(Service service) {
         if (service.settings().remote()) {
-            service.methods().forEach(each -> rules.checkPath(REMOTE_PATH, each));
+            service.methods().forEach(each -> checkPath(REMOTE_PATH, each));
         } else {
-            service.methods().forEach(each -> rules.checkPath(PATH, each));
-            rules.checkClashes(service.methods());
+            service.methods().forEach(each -> checkPath(PATH, each));
+            checkClashes(service.methods());
         }
-        rules.checkNames(service.methods());
-        service.methods().forEach(each -> rules.checkHttpRules(service, each));
-        return rules.problems;
+        checkNames(service.methods());
+        service.methods().forEach(each -> checkHttpRules(service, each));
     }
 
     private void checkHttpRules(Service service, Method method) {
@@ -119,9 +112,5 @@ final class RouteRules {
 
     private static boolean hasSameRoute(Method one, Method other) {
         return one.verb() == other.verb() && one.path().equals(other.path());
-    }
-
-    private void add(Method method, String message) {
-        problems.add(new Problem(method.origin(), message));
     }
 }

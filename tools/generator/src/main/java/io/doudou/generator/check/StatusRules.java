@@ -1,24 +1,22 @@
 package io.doudou.generator.check;
 
 import io.doudou.generator.model.Method;
-import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Success;
 import io.doudou.generator.model.Type;
 
-import java.util.List;
 import java.util.Optional;
 
 /** Checks that {@code @Status} has a success status that suits the result type. */
-final class StatusRules {
+final class StatusRules extends Rules {
 
-    private StatusRules() {}
-
-    static List<Problem> of(Service service) {
-        return service.methods().stream()
-                .filter(method -> !(service.settings().remote() && isLeftToServer(method)))
-                .flatMap(method -> problem(method).stream())
-                .toList();
+    @Override
+    void check(Service service) {
+        for (var method : service.methods()) {
+            if (!(service.settings().remote() && isLeftToServer(method))) {
+                advice(method).ifPresent(message -> add(method, message));
+            }
+        }
     }
 
     /** A third party may redirect, and may send headers with a file or a stream. */
@@ -26,10 +24,6 @@ final class StatusRules {
         var success = method.success();
         return success.isRedirect()
                 || (success.form() == Success.Form.REPLY && success.status() == 0);
-    }
-
-    private static Optional<Problem> problem(Method method) {
-        return advice(method).map(message -> new Problem(method.origin(), message));
     }
 
     private static Optional<String> advice(Method method) {

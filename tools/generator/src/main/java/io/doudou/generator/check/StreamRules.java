@@ -1,29 +1,20 @@
 package io.doudou.generator.check;
 
 import io.doudou.generator.model.Origin;
-import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 
-import java.util.ArrayList;
-import java.util.List;
-
 /** Checks that a {@code Source} is the entire result or body, and that it is not nullable. */
-final class StreamRules {
+final class StreamRules extends Rules {
 
-    private final List<Problem> problems = new ArrayList<>();
-
-    private StreamRules() {}
-
-    static List<Problem> of(Service service) {
-        var rules = new StreamRules();
+    @Override
+    void check(Service service) {
         for (var method : service.methods()) {
-            method.parameters().forEach(each -> rules.checkOuter(each.use(), each.origin()));
-            rules.checkOuter(method.result(), method.origin());
+            method.parameters().forEach(each -> checkOuter(each.use(), each.origin()));
+            checkOuter(method.result(), method.origin());
         }
-        service.components().forEach(each -> rules.checkInside(each.use(), each.origin()));
-        return rules.problems;
+        service.components().forEach(each -> checkInside(each.use(), each.origin()));
     }
 
     private void checkOuter(TypeUse use, Origin origin) {
@@ -49,9 +40,5 @@ final class StreamRules {
         } else {
             use.contained().ifPresent(each -> checkInside(each, origin));
         }
-    }
-
-    private void add(Origin origin, String message) {
-        problems.add(new Problem(origin, message));
     }
 }

@@ -2,34 +2,27 @@ package io.doudou.generator.check;
 
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Parameter;
-import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
 
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Checks that a model can call each method with {@code @Tool}, by JSON arguments. */
-final class ToolRules {
+final class ToolRules extends Rules {
 
     /** Half of what the protocol allows, because a gateway adds the name of the service. */
     private static final Pattern NAME = Pattern.compile("[A-Za-z0-9_.-]{1,64}");
 
-    private final List<Problem> problems = new ArrayList<>();
     private final Set<String> names = new HashSet<>();
 
-    private ToolRules() {}
-
-    static List<Problem> of(Service service) {
-        var rules = new ToolRules();
+    @Override
+    void check(Service service) {
         for (var method : service.methods()) {
             if (!method.settings().tool().isEmpty()) {
-                rules.check(service, method);
+                check(service, method);
             }
         }
-        return rules.problems;
     }
 
     private void check(Service service, Method method) {
@@ -78,23 +71,17 @@ final class ToolRules {
         var arguments = new HashSet<String>();
         for (var leaf : method.leaves().filter(Parameter::isToolArgument).toList()) {
             if (leaf.hints().isFlattened() || !leaf.hints().separator().isEmpty()) {
-                problems.add(
-                        new Problem(
-                                leaf.origin(),
-                                "a @Tool cannot have @DeepObject or @Separator: take a plain record"
-                                        + " or List"));
+                add(
+                        leaf,
+                        "a @Tool cannot have @DeepObject or @Separator: take a plain record"
+                                + " or List");
             } else if (!arguments.add(leaf.wireName())) {
-                problems.add(
-                        new Problem(
-                                leaf.origin(),
-                                "two arguments of this @Tool are named "
-                                        + leaf.wireName()
-                                        + ": rename one"));
+                add(
+                        leaf,
+                        "two arguments of this @Tool are named "
+                                + leaf.wireName()
+                                + ": rename one");
             }
         }
-    }
-
-    private void add(Method method, String message) {
-        problems.add(new Problem(method.origin(), message));
     }
 }
