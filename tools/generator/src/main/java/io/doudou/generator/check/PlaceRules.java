@@ -93,7 +93,7 @@ final class PlaceRules extends Rules {
     }
 
     private void checkText(Parameter parameter) {
-        var place = parameter.place().name().toLowerCase(Locale.ROOT);
+        var place = parameter.place().label();
         boolean isList = !parameter.hints().separator().isEmpty();
         if (!isList && !parameter.use().value().type().isScalar()) {
             add(parameter, "a " + place + " holds one value: use a string, number or enum");

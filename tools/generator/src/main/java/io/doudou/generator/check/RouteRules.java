@@ -8,7 +8,6 @@ import io.doudou.generator.model.Service;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.regex.Pattern;
 
 /** Checks that routes are well-formed, match parameters, and are unique unless {@code @Remote}. */
@@ -54,7 +53,7 @@ final class RouteRules extends Rules {
                     "the path "
                             + method.path()
                             + " is invalid: write a path such as @%s(\"/users/{id}\")"
-                                    .formatted(annotation(method)));
+                                    .formatted(method.verb().annotation()));
             return;
         }
         checkVariables(method);
@@ -77,11 +76,6 @@ final class RouteRules extends Rules {
                 .anyMatch(each -> each.place() == Place.PATH && each.wireName().equals(variable));
     }
 
-    private static String annotation(Method method) {
-        var verb = method.verb().name();
-        return verb.charAt(0) + verb.substring(1).toLowerCase(Locale.ROOT);
-    }
-
     /** Paths that differ only in their variable names match the same requests. */
     private void checkClashes(List<Method> methods) {
         var first = new HashMap<String, Method>();
@@ -94,7 +88,7 @@ final class RouteRules extends Rules {
                 add(
                         method,
                         "%s is already the route of %s: rename one of them or give it a path with @%s"
-                                .formatted(route, other.name(), annotation(method)));
+                                .formatted(route, other.name(), method.verb().annotation()));
             }
         }
     }

@@ -1,5 +1,7 @@
 package io.doudou.generator.model;
 
+import java.util.Locale;
+
 /** The location of a parameter in a request. */
 public enum Place {
     PATH,
@@ -11,5 +13,10 @@ public enum Place {
     BODY,
     /** The entire raw body, with its own media type. */
     CONTENT,
-    FILE
+    FILE;
+
+    /** The name in lower case, as messages, OpenAPI and generated code have it. */
+    public String label() {
+        return name().toLowerCase(Locale.ROOT);
+    }
 }

@@ -63,8 +63,13 @@ public sealed interface Type {
     /** A sealed interface of records. */
     record ChoiceRef(String name) implements Reference {}
 
+    /** A list, set or array; an array in JSON. */
+    sealed interface Sequence extends Type {
+        TypeUse element();
+    }
+
     /** A {@code List}, or a {@code Collection}, which is read as one. */
-    record ListOf(TypeUse element, boolean isCollection) implements Type {
+    record ListOf(TypeUse element, boolean isCollection) implements Sequence {
 
         public ListOf(TypeUse element) {
             this(element, false);
@@ -72,10 +77,10 @@ public sealed interface Type {
     }
 
     /** A {@code Set}, which keeps its order. */
-    record SetOf(TypeUse element) implements Type {}
+    record SetOf(TypeUse element) implements Sequence {}
 
     /** An array; but {@code byte[]} is {@link ScalarKind#BYTES}. */
-    record ArrayOf(TypeUse element) implements Type {}
+    record ArrayOf(TypeUse element) implements Sequence {}
 
     /** A {@code Map}, whose keys are scalars. */
     record MapOf(Type key, TypeUse value) implements Type {

@@ -24,9 +24,7 @@ public record TypeUse(
     }
 
     private static boolean readsNullAsEmpty(Type type) {
-        return type instanceof Type.ListOf
-                || type instanceof Type.SetOf
-                || type instanceof Type.ArrayOf
+        return type instanceof Type.Sequence
                 || type instanceof Type.MapOf
                 || type.is(ScalarKind.BYTES);
     }
@@ -51,25 +49,15 @@ public record TypeUse(
         return new TypeUse(value().type(), false, value().constraints(), refusesNull);
     }
 
+    public TypeUse unconstrained() {
+        return new TypeUse(type, nullable, List.of());
+    }
+
     /** The element type of a list, set or array. */
     public Optional<TypeUse> element() {
-        return switch (type) {
-            case Type.ListOf list -> Optional.of(list.element());
-            case Type.SetOf set -> Optional.of(set.element());
-            case Type.ArrayOf array -> Optional.of(array.element());
-            case Type.Scalar _,
-                    Type.Reference _,
-                    Type.MapOf _,
-                    Type.OptionalOf _,
-                    Type.ChangeOf _,
-                    Type.Anything _,
-                    Type.StreamOf _,
-                    Type.Raw _,
-                    Type.Upload _,
-                    Type.Download _,
-                    Type.Nothing _ ->
-                    Optional.empty();
-        };
+        return type instanceof Type.Sequence sequence
+                ? Optional.of(sequence.element())
+                : Optional.empty();
     }
 
     /** The type one level down: the elements or the value of any container. */

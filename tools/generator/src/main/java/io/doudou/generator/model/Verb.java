@@ -1,5 +1,7 @@
 package io.doudou.generator.model;
 
+import java.util.Locale;
+
 /** The HTTP methods that routes can have. */
 public enum Verb {
     GET,
@@ -24,5 +26,10 @@ public enum Verb {
             case GET, PUT, DELETE, HEAD -> true;
             case POST, PATCH -> false;
         };
+    }
+
+    /** The simple name of its annotation, such as {@code Get}. */
+    public String annotation() {
+        return name().charAt(0) + name().substring(1).toLowerCase(Locale.ROOT);
     }
 }

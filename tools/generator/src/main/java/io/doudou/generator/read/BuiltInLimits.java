@@ -148,9 +148,7 @@ final class BuiltInLimits {
 
     private static boolean hasLength(Type type) {
         return type.is(ScalarKind.STRING)
-                || type instanceof Type.ListOf
-                || type instanceof Type.SetOf
-                || type instanceof Type.ArrayOf
+                || type instanceof Type.Sequence
                 || type instanceof Type.MapOf;
     }
 

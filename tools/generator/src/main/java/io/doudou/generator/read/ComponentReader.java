@@ -253,7 +253,7 @@ final class ComponentReader {
                     scalar.kind().isNumber()
                             || scalar.kind() == ScalarKind.BOOLEAN
                             || scalar.kind() == ScalarKind.STRING;
-            case Type.ListOf _, Type.SetOf _, Type.ArrayOf _, Type.MapOf _ -> true;
+            case Type.Sequence _, Type.MapOf _ -> true;
             case Type.Reference _,
                     Type.OptionalOf _,
                     Type.ChangeOf _,

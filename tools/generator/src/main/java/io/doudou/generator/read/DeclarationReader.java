@@ -5,6 +5,7 @@ import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Limit;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
+import io.doudou.generator.model.UniqueNames;
 
 import org.jspecify.annotations.Nullable;
 
@@ -337,11 +338,7 @@ final class DeclarationReader {
             var outer = canonical[Math.max(0, canonical.length - 2)];
             name = Cases.toCamel(outer) + name;
         }
-        var unique = name;
-        for (int i = 2; !taken.add(unique); i++) {
-            unique = name + i;
-        }
-        return unique;
+        return UniqueNames.of(name, "", taken::add);
     }
 
     /** A record of a sealed interface. */

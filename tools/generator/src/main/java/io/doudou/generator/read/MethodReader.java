@@ -13,7 +13,6 @@ import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -224,7 +223,7 @@ final class MethodReader {
                 RouteName.of(service.getSimpleName().toString(), name, context.options().paths());
         var explicit = new ArrayList<RouteName>();
         for (var verb : Verb.values()) {
-            Annotations.text(method, PACKAGE + annotation(verb))
+            Annotations.text(method, PACKAGE + verb.annotation())
                     .map(path -> new RouteName(verb, derived.name(), path))
                     .ifPresent(explicit::add);
         }
@@ -256,10 +255,6 @@ final class MethodReader {
                 .filter(path -> !path.isEmpty())
                 .map(InterfaceSettingsReader::withoutSlash)
                 .orElse(InterfaceSettingsReader.path(service));
-    }
-
-    private static String annotation(Verb verb) {
-        return Cases.toCamel(verb.name().toLowerCase(Locale.ROOT));
     }
 
     private static List<JavaName> thrown(ExecutableElement method) {

@@ -1,9 +1,13 @@
 package io.doudou.generator.read;
 
+import io.doudou.generator.model.InterfaceSettings;
+import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Problem;
+import io.doudou.generator.model.Service;
 
 import java.util.List;
+import java.util.Set;
 
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
@@ -48,5 +52,20 @@ public abstract sealed class ModelReader
     /** Whether a type was missing that another processor may write in this compilation. */
     public boolean isUnresolved() {
         return reading.problems().isUnresolved();
+    }
+
+    /** A synthetic service with the types that were read, from which their codecs are generated. */
+    final Service contract(
+            TypeElement type, String doc, List<Method> methods, Set<String> memberTypes) {
+        return new Service(
+                JavaNames.of(type),
+                "",
+                doc,
+                methods,
+                declarations.all(),
+                memberTypes,
+                reading.options(),
+                InterfaceSettings.NONE,
+                new ElementOrigin(type));
     }
 }

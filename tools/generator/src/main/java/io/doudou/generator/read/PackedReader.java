@@ -1,10 +1,8 @@
 package io.doudou.generator.read;
 
-import io.doudou.generator.model.InterfaceSettings;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Parameter;
-import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Topics;
 import io.doudou.generator.model.Type;
 
@@ -45,18 +43,7 @@ public final class PackedReader extends ModelReader {
         if (messages.stream().map(Topics.Topic::name).distinct().count() < messages.size()) {
             reading.reportError(site, "two methods have the same @Packed name: keep one of them");
         }
-        return new Topics(
-                new Service(
-                        JavaNames.of(type),
-                        "",
-                        "",
-                        methods,
-                        declarations.all(),
-                        Set.of(),
-                        reading.options(),
-                        InterfaceSettings.NONE,
-                        site.origin()),
-                messages);
+        return new Topics(contract(type, "", methods, Set.of()), messages);
     }
 
     private Topics.Topic message(ExecutableElement method, Site here) {

@@ -3,17 +3,16 @@ package io.doudou.generator.read;
 import static io.doudou.release.StricterRule.UNAPPLIED_TABLE_ATTRIBUTES;
 
 import io.doudou.generator.model.Declaration;
-import io.doudou.generator.model.InterfaceSettings;
 import io.doudou.generator.model.JavaName;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.ScalarKind;
-import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Table;
 import io.doudou.generator.model.Table.Trait;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
+import io.doudou.generator.model.UniqueNames;
 
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -79,7 +78,7 @@ public final class TableReader extends ModelReader {
                         comment(type),
                         parts,
                         rules.of(type),
-                        contract(name, site));
+                        contract(type, "", jsonColumnMethods, Set.of()));
         if (table.key().isEmpty()) {
             reading.reportError(site, "a table needs a key: annotate its component with @Id");
         }
@@ -152,7 +151,7 @@ public final class TableReader extends ModelReader {
         var annotations = Annotations.ofUse(field, component.asType());
         var read = declarations.types().read(component.asType(), annotations, here);
         // Constraints apply to input only; a stored row must always be readable.
-        var use = new TypeUse(read.type(), read.nullable(), List.of());
+        var use = read.unconstrained();
         new UnappliedAttributes(field)
                 .ofColumn(use)
                 .forEach(message -> reading.report(UNAPPLIED_TABLE_ATTRIBUTES, here, message));
@@ -232,11 +231,7 @@ public final class TableReader extends ModelReader {
     /** Different Java names may collide in upper case. */
     private String constant(String component) {
         var name = Cases.toSnake(component).toUpperCase(Locale.ROOT);
-        var unique = name;
-        for (int i = 2; !constants.add(unique); i++) {
-            unique = name + "_" + i;
-        }
-        return unique;
+        return UniqueNames.of(name, "_", constants::add);
     }
 
     private Set<Trait> traits(Element field, TypeUse use, ColumnAttributes attributes) {
@@ -284,18 +279,5 @@ public final class TableReader extends ModelReader {
                             : new Table.Size(0, attributes.precision(), attributes.scale());
             default -> Table.Size.ANY;
         };
-    }
-
-    private Service contract(JavaName name, Site site) {
-        return new Service(
-                name,
-                "",
-                "",
-                jsonColumnMethods,
-                declarations.all(),
-                Set.of(),
-                reading.options(),
-                InterfaceSettings.NONE,
-                site.origin());
     }
 }

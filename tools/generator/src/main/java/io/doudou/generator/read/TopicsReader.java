@@ -1,11 +1,9 @@
 package io.doudou.generator.read;
 
 import io.doudou.generator.model.Declaration;
-import io.doudou.generator.model.InterfaceSettings;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Parameter;
-import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Topics;
 import io.doudou.generator.model.Type;
 import io.doudou.release.StricterRule;
@@ -54,17 +52,8 @@ public final class TopicsReader extends ModelReader {
                 readMethod(method, site.at(method), topics);
             }
         }
-        var contract =
-                new Service(
-                        JavaNames.of(type),
-                        "",
-                        reading.comment(type).text(),
-                        topics.stream().map(Topics.Topic::method).toList(),
-                        declarations.all(),
-                        memberTypes(type),
-                        reading.options(),
-                        InterfaceSettings.NONE,
-                        site.origin());
+        var methods = topics.stream().map(Topics.Topic::method).toList();
+        var contract = contract(type, reading.comment(type).text(), methods, memberTypes(type));
         contract.declarations(Declaration.RecordType.class)
                 .forEach(each -> checkWriteOnly(each, site));
         return new Topics(contract, topics);

@@ -50,14 +50,7 @@ final class Numbering {
         }
         fields.sort(Comparator.comparingInt(Field::number));
         var removed = markRemoved(known, fields.stream().map(Field::name).toList());
-        return new Message(
-                message.name(),
-                message.owner(),
-                message.form(),
-                message.discriminator(),
-                message.doc(),
-                fields,
-                removed);
+        return message.with(fields, removed);
     }
 
     EnumDescriptor number(EnumDescriptor type) {

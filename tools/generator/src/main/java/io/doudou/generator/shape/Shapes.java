@@ -31,11 +31,7 @@ public record Shapes(
 
     /** Whether everything was generated from a {@code .proto} file, ignoring well-known types. */
     public boolean isFromProto() {
-        var own =
-                messages.stream()
-                        .filter(each -> !each.isWellKnown())
-                        .flatMap(each -> each.fields().stream())
-                        .toList();
+        var own = ownFields();
         return (!own.isEmpty() || messages.stream().anyMatch(Message::isWellKnown))
                 && own.stream().allMatch(Field::isFixed);
     }
@@ -45,12 +41,14 @@ public record Shapes(
      * the fields of another version by name.
      */
     public boolean hasStrayWellKnownTypes() {
-        return !isFromJava()
-                && !isFromProto()
-                && messages.stream()
-                        .filter(each -> !each.isWellKnown())
-                        .flatMap(each -> each.fields().stream())
-                        .noneMatch(Field::isFixed);
+        return !isFromJava() && !isFromProto() && ownFields().stream().noneMatch(Field::isFixed);
+    }
+
+    private List<Field> ownFields() {
+        return messages.stream()
+                .filter(each -> !each.isWellKnown())
+                .flatMap(each -> each.fields().stream())
+                .toList();
     }
 
     /** Whether no message was generated from a {@code .proto} file. */
@@ -133,14 +131,13 @@ public record Shapes(
             List<Removed> removed) {
 
         private Message sorted() {
-            return new Message(
-                    name,
-                    owner,
-                    form,
-                    discriminator,
-                    doc,
+            return with(
                     fields.stream().sorted(Comparator.comparingInt(Field::number)).toList(),
                     removed);
+        }
+
+        Message with(List<Field> present, List<Removed> gone) {
+            return new Message(name, owner, form, discriminator, doc, present, gone);
         }
 
         Message renamed(UnaryOperator<String> names) {

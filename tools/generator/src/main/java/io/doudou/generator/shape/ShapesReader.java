@@ -16,6 +16,7 @@ import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Topics;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
+import io.doudou.generator.model.UniqueNames;
 import io.doudou.generator.model.Wire;
 import io.doudou.generator.shape.Shapes.Constant;
 import io.doudou.generator.shape.Shapes.EnumDescriptor;
@@ -300,11 +301,7 @@ public final class ShapesReader {
     }
 
     private String unique(String name) {
-        var unique = name;
-        for (int i = 2; !taken.add(unique); i++) {
-            unique = name + i;
-        }
-        return unique;
+        return UniqueNames.of(name, "", taken::add);
     }
 
     private void add(
@@ -450,9 +447,7 @@ public final class ShapesReader {
             case Type.ChoiceRef reference -> new ValueType(FieldKind.MESSAGE, reference.name());
             // Never sent: no method that takes or returns it is a procedure.
             case Type.Anything _ -> new ValueType(FieldKind.STRING, "");
-            case Type.ListOf _,
-                    Type.SetOf _,
-                    Type.ArrayOf _,
+            case Type.Sequence _,
                     Type.MapOf _,
                     Type.OptionalOf _,
                     Type.ChangeOf _,

@@ -220,7 +220,7 @@ final class ClientWriter {
     /** The code for a scalar parameter or a list of scalars. */
     private CodeBlock text(Parameter parameter, CodeBlock value, CodeBlock absent) {
         var use = parameter.use();
-        var place = parameter.place().name().toLowerCase(Locale.ROOT);
+        var place = parameter.place().label();
         var separator = parameter.hints().separator();
         if (parameter.hints().isFlattened()) {
             return CodeBlock.of(

@@ -10,6 +10,7 @@ import io.doudou.generator.model.Place;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
+import io.doudou.generator.model.UniqueNames;
 import io.doudou.generator.shape.Shapes;
 
 import java.util.HashMap;
@@ -102,11 +103,11 @@ final class CodecNames {
 
     private void nameFieldsMethod(Type.RecordRef record) {
         if (!fieldsMethods.containsKey(record.name())) {
-            var first = of(record) + "Fields";
-            var name = first;
-            for (int i = 2; taken.contains(upper(name)) || !writers.add(upper(name)); i++) {
-                name = first + i;
-            }
+            var name =
+                    UniqueNames.of(
+                            of(record) + "Fields",
+                            "",
+                            each -> !taken.contains(upper(each)) && writers.add(upper(each)));
             pieces.addTo(name, of(record));
             fieldsMethods.put(record.name(), name);
         }
@@ -199,7 +200,7 @@ final class CodecNames {
         if (use.type() instanceof Type.StreamOf stream) {
             return result(stream.element());
         }
-        return new TypeUse(use.type(), use.nullable(), List.of());
+        return use.unconstrained();
     }
 
     /** The name of a type where it is never null. */
@@ -256,19 +257,12 @@ final class CodecNames {
 
     /** Makes a name unique both as a method name and as a constant name. */
     private String unique(String name) {
-        var unique = name;
-        for (int i = 2; writers.contains(upper(unique)) || !taken.add(upper(unique)); i++) {
-            unique = name + i;
-        }
-        return unique;
+        return UniqueNames.of(
+                name, "", each -> !writers.contains(upper(each)) && taken.add(upper(each)));
     }
 
     private String uniqueConstant(String name) {
-        var unique = name;
-        for (int i = 2; taken.contains(unique) || !takenConstants.add(unique); i++) {
-            unique = name + "_" + i;
-        }
-        return unique;
+        return UniqueNames.of(name, "_", each -> !taken.contains(each) && takenConstants.add(each));
     }
 
     /** Every constant that could be among the fields of the class. */

@@ -4,6 +4,8 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.TypeName;
 
+import io.doudou.generator.model.UniqueNames;
+
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -40,10 +42,6 @@ final class Constants {
     }
 
     private String unique(String name) {
-        var unique = name;
-        for (int i = 2; !taken.add(unique); i++) {
-            unique = name + "_" + i;
-        }
-        return unique;
+        return UniqueNames.of(name, "_", taken::add);
     }
 }

@@ -108,9 +108,7 @@ public final class EndpointsWriter {
             case Type.Scalar scalar -> type(scalar.kind());
             case Type.EnumRef _ -> "string";
             case Type.Reference reference -> reference.name();
-            case Type.ListOf list -> "[]" + type(list.element());
-            case Type.SetOf set -> "[]" + type(set.element());
-            case Type.ArrayOf array -> "[]" + type(array.element());
+            case Type.Sequence sequence -> "[]" + type(sequence.element());
             case Type.OptionalOf optional -> type(optional.value());
             case Type.ChangeOf change -> type(change.value());
             case Type.Anything _,

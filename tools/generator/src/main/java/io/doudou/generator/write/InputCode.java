@@ -19,7 +19,6 @@ import io.doudou.generator.shape.Procedures;
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -184,7 +183,7 @@ final class InputCode {
         if (leaf.hints().defaultValue().isPresent()) {
             return CodeBlock.of(
                     "input.$L($S).isGiven($L)",
-                    leaf.place().name().toLowerCase(Locale.ROOT),
+                    leaf.place().label(),
                     leaf.wireName(),
                     flat.scalar(leaf.use()));
         }
@@ -211,7 +210,7 @@ final class InputCode {
             return CodeBlock.of(
                     "$1T.requireNonNullElse(input.$2L($3S).ifGiven($4L), $4L.parse($5S))",
                     Objects.class,
-                    parameter.place().name().toLowerCase(Locale.ROOT),
+                    parameter.place().label(),
                     parameter.wireName(),
                     flat.scalar(use),
                     defaultValue.get());
@@ -219,7 +218,7 @@ final class InputCode {
         if (defaultValue.isPresent()) {
             return CodeBlock.of(
                     "input.$L($S).orElse($L, $S)",
-                    parameter.place().name().toLowerCase(Locale.ROOT),
+                    parameter.place().label(),
                     parameter.wireName(),
                     flat.scalar(use),
                     defaultValue.get());
@@ -261,7 +260,7 @@ final class InputCode {
 
     private CodeBlock text(Parameter parameter, boolean required) {
         var use = parameter.use();
-        var place = parameter.place().name().toLowerCase(Locale.ROOT);
+        var place = parameter.place().label();
         if (parameter.hints().isFlattened()) {
             return CodeBlock.of(
                     "input.$LObject($S, $L, $L)",
@@ -294,7 +293,7 @@ final class InputCode {
         return CodeBlock.builder()
                 .addStatement(
                         "input.check$LObject($S)",
-                        Procedures.capitalised(parameter.place().name().toLowerCase(Locale.ROOT)),
+                        Procedures.capitalised(parameter.place().label()),
                         parameter.wireName())
                 .build();
     }

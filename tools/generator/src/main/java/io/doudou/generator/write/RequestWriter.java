@@ -6,7 +6,6 @@ import io.doudou.generator.model.Parameter;
 import io.doudou.generator.model.Place;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Writes the parameters and request body of an OpenAPI operation. */
@@ -86,7 +85,7 @@ final class RequestWriter {
             Parameter parameter, boolean isRequired, Json.Members schema) {
         return Json.object()
                 .put("name", parameter.wireName())
-                .put("in", parameter.place().name().toLowerCase(Locale.ROOT))
+                .put("in", parameter.place().label())
                 .putIfNotEmpty("description", parameter.doc())
                 .put("required", isRequired)
                 .putAll(style(parameter))

@@ -81,7 +81,7 @@ public final class ToolsWriter {
 
     private Json tool(Method method) {
         var places = Json.object();
-        arguments(method).forEach(leaf -> places.put(leaf.wireName(), place(leaf)));
+        arguments(method).forEach(leaf -> places.put(leaf.wireName(), leaf.place().label()));
         var headers = Json.object();
         service.settings().version().ifPresent(each -> headers.put(each.header(), each.value()));
         var takesEmptyText = arguments(method).filter(ToolsWriter::isText).map(Parameter::wireName);
@@ -99,10 +99,6 @@ public final class ToolsWriter {
 
     private static Stream<Parameter> arguments(Method method) {
         return method.leaves().filter(Parameter::isToolArgument);
-    }
-
-    private static String place(Parameter leaf) {
-        return leaf.place().name().toLowerCase(Locale.ROOT);
     }
 
     private static boolean isText(Parameter leaf) {

@@ -15,7 +15,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
@@ -51,7 +50,7 @@ final class WriteCode {
         return isDirect(use)
                 ? CodeBlock.of("$T::value", ModuleClasses.JSON_WRITER)
                 : CodeBlock.of(
-                        "$T::$L", names.pieces().owner(names.of(unconstrained(use))), method(use));
+                        "$T::$L", names.pieces().owner(names.of(use.unconstrained())), method(use));
     }
 
     /** All needed methods by name. */
@@ -75,19 +74,15 @@ final class WriteCode {
     }
 
     private String method(TypeUse use) {
-        var unconstrained = unconstrained(use);
+        var unconstrained = use.unconstrained();
         if (requested.add(unconstrained)) {
             pending.add(unconstrained);
         }
         return "write" + names.of(unconstrained);
     }
 
-    private static TypeUse unconstrained(TypeUse use) {
-        return new TypeUse(use.type(), use.nullable(), List.of());
-    }
-
     private CodeBlock call(TypeUse use) {
-        return names.member(names.of(unconstrained(use)), method(use));
+        return names.member(names.of(use.unconstrained()), method(use));
     }
 
     /** A statement that writes {@code value}. */
