@@ -71,12 +71,7 @@ final class DaoWriter {
         column(Trait.VERSION).ifPresent(column -> type.addMethod(withNextVersion(column)));
         if (isStrict) {
             type.addMethod(
-                    MethodSpec.methodBuilder("isStrict")
-                            .addAnnotation(Override.class)
-                            .addModifiers(Modifier.PROTECTED)
-                            .returns(boolean.class)
-                            .addStatement("return true")
-                            .build());
+                    override("isStrict", TypeName.BOOLEAN).addStatement("return true").build());
         }
         if (key.size() > 1) {
             type.addType(keyRecord());

@@ -8,7 +8,6 @@ import io.doudou.generator.model.ForeignRules;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntFunction;
 
@@ -141,20 +140,18 @@ final class ForeignCode {
     /** The values of a discriminator; for an enum, the Java names and its fallback constant. */
     private List<String> allowed(Component component, ForeignRules.Discriminator discriminator) {
         var texts = discriminator.values().stream().map(Object::toString).toList();
-        if (!(component.use().type() instanceof Type.EnumRef reference)) {
+        if (!(component.use().type() instanceof Type.EnumRef reference
+                && service.declaration(reference) instanceof Declaration.EnumType type)) {
             return texts;
         }
-        var names = new ArrayList<String>();
-        for (var type : service.declarations(Declaration.EnumType.class)) {
-            if (type.name().equals(reference.name())) {
+        var names =
                 type.constants().stream()
                         .filter(
                                 each ->
                                         texts.contains(each.wireName())
                                                 || each.name().equals(type.unknown()))
-                        .forEach(each -> names.add(each.name()));
-            }
-        }
+                        .map(Declaration.Constant::name)
+                        .toList();
         return names.isEmpty() ? texts : names;
     }
 

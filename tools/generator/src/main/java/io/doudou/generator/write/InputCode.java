@@ -442,11 +442,7 @@ final class InputCode {
         if (record.foreign().remainder().isPresent()) {
             parts = CodeBlock.of("$L, $T.NONE", parts, ModuleClasses.REMAINDER);
         }
-        var instance =
-                CodeBlock.of(
-                        record.arguments().isEmpty() ? "new $T($L)" : "new $T<>($L)",
-                        JavaTypes.className(record.javaName()),
-                        parts);
+        var instance = JavaTypes.instance(record, parts);
         if (use.type() instanceof Type.OptionalOf optional) {
             return CodeBlock.of(
                     "$1L ? $2T.of($3L) : $2T.empty()",

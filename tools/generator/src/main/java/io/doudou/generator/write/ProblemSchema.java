@@ -51,11 +51,7 @@ record ProblemSchema(String name) {
                 Json.object()
                         .put("name", text("The parameter, or the path within the body."))
                         .put("detail", text("Why it is invalid."));
-        var one =
-                Json.object()
-                        .put("type", "object")
-                        .put("properties", properties)
-                        .put("required", Json.texts(List.of("name", "detail")));
+        var one = SchemaWriter.object(properties, List.of("name", "detail"));
         return Json.object()
                 .put("type", "array")
                 .put("description", "Everything that is wrong with the request.")

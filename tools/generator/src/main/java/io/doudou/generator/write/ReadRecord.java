@@ -150,11 +150,7 @@ final class ReadRecord {
         code.beginControlFlow("if (!object.complete())")
                 .addStatement("return null")
                 .endControlFlow();
-        var constructor =
-                CodeBlock.of(
-                        record.arguments().isEmpty() ? "new $T($L)" : "new $T<>($L)",
-                        JavaTypes.className(record.javaName()),
-                        arguments());
+        var constructor = JavaTypes.instance(record, arguments());
         if (!checks.isEmpty() || keepsUnknownFields()) {
             return code.add(checked(constructor)).build();
         }

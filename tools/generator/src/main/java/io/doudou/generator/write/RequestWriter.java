@@ -155,10 +155,7 @@ final class RequestWriter {
                         .filter(Leaf::isRequired)
                         .map(leaf -> leaf.parameter().wireName())
                         .toList();
-        return Json.object()
-                .put("type", "object")
-                .put("properties", properties)
-                .putIfNotEmpty("required", Json.texts(required));
+        return SchemaWriter.object(properties, required);
     }
 
     /** The flattened components of a parameter, assuming that the parameter is present. */

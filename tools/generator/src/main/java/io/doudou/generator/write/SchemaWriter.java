@@ -70,6 +70,13 @@ final class SchemaWriter {
         return RawBody.schema(use, dialect);
     }
 
+    static Json.Members object(Json properties, List<String> required) {
+        return Json.object()
+                .put("type", "object")
+                .put("properties", properties)
+                .putIfNotEmpty("required", Json.texts(required));
+    }
+
     /** Adds the default and the example to a schema. */
     Json.Members hinted(Json.Members schema, TypeUse use, Hints hints) {
         var siblings = Json.object();
@@ -290,11 +297,7 @@ final class SchemaWriter {
             // Its own schema allows no discriminator.
             return ofRecord(record, properties, required);
         }
-        var tagged =
-                Json.object()
-                        .put("type", "object")
-                        .put("properties", properties)
-                        .put("required", Json.texts(required));
+        var tagged = object(properties, required);
         return Json.object()
                 .put("title", variant.type().name())
                 .put("allOf", List.of(tagged, reference(variant.type().name())));

@@ -176,7 +176,7 @@ public final class ToolsWriter {
             properties.put(leaf.wireName(), schemas.hinted(schema, leaf.use(), leaf.hints()));
         }
         var required = method.parameters().stream().flatMap(ToolsWriter::required).toList();
-        return object(properties, required).put("additionalProperties", false);
+        return SchemaWriter.object(properties, required).put("additionalProperties", false);
     }
 
     /** A query or a form cannot tell an empty list from an absent one. */
@@ -209,14 +209,8 @@ public final class ToolsWriter {
     }
 
     private Json wrapped(TypeUse use) {
-        return object(Json.object().put("result", schemas.ofValue(use, "")), List.of("result"));
-    }
-
-    private static Json.Members object(Json properties, List<String> required) {
-        return Json.object()
-                .put("type", "object")
-                .put("properties", properties)
-                .putIfNotEmpty("required", Json.texts(required));
+        return SchemaWriter.object(
+                Json.object().put("result", schemas.ofValue(use, "")), List.of("result"));
     }
 
     /** A POST counts as destructive too: it is the verb of every method whose name has no other. */
