@@ -4,7 +4,6 @@ import io.doudou.openapi.Declaration.ChoiceType;
 import io.doudou.openapi.Declaration.Component;
 import io.doudou.openapi.Method.Annotation;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -123,12 +122,12 @@ final class CallerMembers {
         var type = plain.type();
         var mark = discriminators.of(record).get(plain.wireName());
         if (mark == null ? !property.exists() : mark.isAssumed()) {
-            return with(plain, type.orNull().optional(), Component.OMIT_NULL);
+            return plain.with(type.orNull().optional(), Component.OMIT_NULL);
         }
         boolean isSent = uses.isSent(record);
         boolean isReceived = uses.isReceived(record);
         if (mark == null && isSent && SchemaUses.has(property, "readOnly")) {
-            return with(plain, type.orNull().optional(), Component.NOT_SENT, Component.OMIT_NULL);
+            return plain.with(type.orNull().optional(), Component.NOT_SENT, Component.OMIT_NULL);
         }
         boolean isRequired =
                 record.required().contains(plain.wireName()) || (mark != null && mark.isPresent());
@@ -139,18 +138,18 @@ final class CallerMembers {
         var lenient =
                 isNullable(property, type)
                         ? threeStates(record, plain)
-                        : with(plain, type.orNull(), Component.OMIT_NULL);
-        return isRequired && isSent ? lenient : with(lenient, lenient.type().optional());
+                        : plain.with(type.orNull(), Component.OMIT_NULL);
+        return isRequired && isSent ? lenient : lenient.with(lenient.type().optional());
     }
 
     private Component threeStates(Schema record, Component plain) {
         if (uses.needsRemainder(record)) {
-            return with(plain, plain.type(), Component.NULL_IF_SET);
+            return plain.with(plain.type(), Component.NULL_IF_SET);
         }
         if (uses.isParameter(record)) {
-            return with(plain, plain.type(), Component.OMIT_NULL);
+            return plain.with(plain.type(), Component.OMIT_NULL);
         }
-        return uses.isSent(record) ? with(plain, plain.type().wrappedIn(JavaType.CHANGE)) : plain;
+        return uses.isSent(record) ? plain.with(plain.type().wrappedIn(JavaType.CHANGE)) : plain;
     }
 
     /** Alternatives without a common Java type are any JSON, which does not make null valid. */
@@ -158,12 +157,6 @@ final class CallerMembers {
         var mixed = property.resolved().map(Schema::of).filter(each -> each.choices().size() > 1);
         return type.nullable()
                 && (mixed.isEmpty() || mixed.get().isNullable() || property.isTrue("nullable"));
-    }
-
-    private static Component with(Component plain, JavaType type, Annotation... annotations) {
-        var all = new ArrayList<>(plain.constraints());
-        all.addAll(List.of(annotations));
-        return new Component(plain.name(), plain.wireName(), type, all, plain.doc());
     }
 
     boolean hasRemainder(Schema record) {

@@ -182,9 +182,7 @@ final class Choices {
             return;
         }
         var discriminator = schema.node().at("discriminator");
-        // In Swagger 2 the discriminator is just the member's name.
-        var member =
-                discriminator.isMap() ? discriminator.text("propertyName") : discriminator.text();
+        var member = schema.discriminator();
         var values = new HashMap<String, String>();
         for (var each : discriminator.at("mapping").members().entrySet()) {
             var reference = each.getValue().text();

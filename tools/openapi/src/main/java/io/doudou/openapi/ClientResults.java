@@ -113,7 +113,7 @@ final class ClientResults {
             }
             if (variant.isLocation() || responses.onlyRedirect()) {
                 var status = responses.redirect().orElseThrow();
-                annotations.add(new Annotation("io.doudou.service.Status", status, true));
+                annotations.add(Annotation.ofCode("Status", status));
                 return variant.isLocation() ? JavaType.TEXT.orNull() : JavaType.TEXT;
             }
             var value = value();
@@ -235,9 +235,7 @@ final class ClientResults {
 
         /** Kubernetes describes a watch with the schema of the list, and sends events. */
         private Node watchEvent() {
-            var definitions = root.at("definitions");
-            var named = definitions.exists() ? definitions : root.at("components").at("schemas");
-            return named.at("io.k8s.apimachinery.pkg.apis.meta.v1.WatchEvent");
+            return Schemas.definitions(root).at("io.k8s.apimachinery.pkg.apis.meta.v1.WatchEvent");
         }
 
         private JavaType byStatus() {

@@ -278,7 +278,7 @@ final class Constraints {
         var constraints = new Constraints(schema, applied);
         constraints.addSize("Properties");
         return constraints.all.stream()
-                .map(each -> new Annotation("io.doudou.service.MemberCount", each.value(), true))
+                .map(each -> Annotation.ofCode("MemberCount", each.value()))
                 .findFirst();
     }
 

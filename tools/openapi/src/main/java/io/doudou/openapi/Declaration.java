@@ -3,6 +3,7 @@ package io.doudou.openapi;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** A generated type: a record, an enum, or a sealed interface of records. */
 sealed interface Declaration {
@@ -97,6 +98,8 @@ sealed interface Declaration {
         /** Marks a read-only component of a record that is also sent. */
         static final Method.Annotation NOT_SENT = new Method.Annotation("NotSent");
 
+        static final Method.Annotation OTHER_MEMBERS = new Method.Annotation("OtherMembers");
+
         boolean isRemainder() {
             return type.equals(JavaType.REMAINDER);
         }
@@ -112,6 +115,20 @@ sealed interface Declaration {
 
         boolean omitsNull() {
             return constraints.contains(OMIT_NULL);
+        }
+
+        boolean holdsOtherMembers() {
+            return constraints.contains(OTHER_MEMBERS);
+        }
+
+        boolean isChange() {
+            return type.text().startsWith("Change<");
+        }
+
+        /** This component with another type, and further annotations after its own. */
+        Component with(JavaType other, Method.Annotation... added) {
+            var all = Stream.concat(constraints.stream(), Stream.of(added)).toList();
+            return new Component(name, wireName, other, all, doc);
         }
     }
 

@@ -5,19 +5,10 @@ import io.doudou.openapi.Method.Annotation;
 import io.doudou.openapi.Method.Parameter;
 
 import java.util.ArrayList;
-import java.util.Map;
 import java.util.Optional;
 
 /** The defaults that a service applies to values that a request omits; reports the others. */
 final class Defaults {
-
-    private static final Map<String, String> PRIMITIVES =
-            Map.of(
-                    "Integer", "int",
-                    "Long", "long",
-                    "Double", "double",
-                    "Float", "float",
-                    "Boolean", "boolean");
 
     private final Omissions omissions;
 
@@ -34,16 +25,9 @@ final class Defaults {
         all.addAll(new ValueExamples(omissions).ofParameter(schema, type));
         return new Parameter(
                 parameter.name(),
-                annotation.isEmpty() ? type : present(type),
+                annotation.isEmpty() ? type : type.neverNull().unboxed(),
                 all,
                 parameter.doc());
-    }
-
-    /** The type of a value with a default, which is never null. */
-    private static JavaType present(JavaType type) {
-        var plain = type.neverNull();
-        var primitive = PRIMITIVES.get(plain.text());
-        return primitive == null ? plain : JavaType.of(primitive);
     }
 
     /** The annotation for an optional value. */

@@ -47,7 +47,7 @@ final class Discriminators {
                             + attribute("value", true)
                             + attribute("literal", false)
                             + (isAssumed ? ", assumed = true" : "");
-            return new Method.Annotation("io.doudou.service.Discriminator", code, true);
+            return Method.Annotation.ofCode("Discriminator", code);
         }
 
         private String attribute(String name, boolean isText) {
@@ -80,7 +80,9 @@ final class Discriminators {
 
     Discriminators(Choices choices) {
         this.choices = choices;
-        choices.all().stream().filter(each -> !named(each).isEmpty()).forEach(this::markNamed);
+        choices.all().stream()
+                .filter(each -> !each.discriminator().isEmpty())
+                .forEach(this::markNamed);
         choices.all().forEach(this::markConstants);
     }
 
@@ -94,7 +96,7 @@ final class Discriminators {
         var records = leaves(choice);
         var candidates =
                 Stream.concat(
-                        Stream.of(named(choice)),
+                        Stream.of(choice.discriminator()),
                         records.stream().limit(1).flatMap(each -> of(each).keySet().stream()));
         return candidates.filter(each -> identifies(each, records)).findFirst().orElse("");
     }
@@ -167,15 +169,8 @@ final class Discriminators {
         }
     }
 
-    /** The member that the {@code discriminator} of a choice names; empty if it has none. */
-    private static String named(Schema choice) {
-        var discriminator = choice.node().at("discriminator");
-        // In Swagger 2 the discriminator is just the member's name.
-        return discriminator.isMap() ? discriminator.text("propertyName") : discriminator.text();
-    }
-
     private void markNamed(Schema choice) {
-        var member = named(choice);
+        var member = choice.discriminator();
         var records = leaves(choice);
         for (var record : records) {
             var values = mapped(choice, record, member);
@@ -221,7 +216,7 @@ final class Discriminators {
      * the values of all of them.
      */
     private static Optional<Mark> unmapped(Schema choice, Schema record, boolean isAlone) {
-        var member = named(choice);
+        var member = choice.discriminator();
         var values = constants(record, member);
         var name = record.node().name();
         boolean isOwn =

@@ -47,7 +47,7 @@ final class ErrorBodies {
                         ? "value = %s.class, type = %s"
                                 .formatted(name, SourceFile.quoted(media.type()))
                         : name + ".class";
-        return Optional.of(new Annotation("io.doudou.service.Errors", members, true));
+        return Optional.of(Annotation.ofCode("Errors", members));
     }
 
     /** The default record, for JSON errors without a schema. */

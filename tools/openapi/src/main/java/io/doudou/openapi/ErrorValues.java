@@ -133,7 +133,7 @@ final class ErrorValues {
         if (type.startsWith("Change<")) {
             return "Change.none()";
         }
-        if (known.isEmpty() && !component.type().nullable() && !isOthers(component)) {
+        if (known.isEmpty() && !component.type().nullable() && !component.holdsOtherMembers()) {
             omissions.add(
                     "%s.%s has a placeholder in every error: give it a value in the method of(Fault, String)"
                             .formatted(owner.name(), component.name()));
@@ -142,16 +142,15 @@ final class ErrorValues {
         return isAbsent ? "null" : known.orElseGet(() -> placeholder(type));
     }
 
-    private static boolean isOthers(Component component) {
-        return component.constraints().contains(new Method.Annotation("OtherMembers"));
-    }
-
     private Optional<String> structure(Component component, String word, String type, Owner owner) {
         if (type.startsWith("List<")) {
             return list(word, type, owner);
         }
         boolean isWanted = !component.type().nullable() || PROBLEMS.matcher(word).find();
-        return type.startsWith("Map<") && owner.isOfFault() && isWanted && !isOthers(component)
+        return type.startsWith("Map<")
+                        && owner.isOfFault()
+                        && isWanted
+                        && !component.holdsOtherMembers()
                 ? map(type.replaceAll("@[\\w.]+(\\([^)]*\\))? ", ""))
                 : instance(type, owner);
     }

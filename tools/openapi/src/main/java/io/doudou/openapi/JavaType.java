@@ -80,6 +80,11 @@ record JavaType(
         return new JavaType(generic.text + "<" + arguments + ">", all, false, hasParts);
     }
 
+    /** A map from strings to this type. */
+    JavaType inMap() {
+        return wrappedIn("java.util.Map", "String, ");
+    }
+
     boolean isList() {
         return text.startsWith("List<");
     }
@@ -141,6 +146,15 @@ record JavaType(
 
     boolean isPrimitive() {
         return BOXES.containsKey(text);
+    }
+
+    /** The primitive type if this is its wrapper class; otherwise this type. */
+    JavaType unboxed() {
+        return BOXES.entrySet().stream()
+                .filter(each -> each.getValue().equals(text))
+                .map(each -> of(each.getKey()))
+                .findFirst()
+                .orElse(this);
     }
 
     private JavaType boxed() {

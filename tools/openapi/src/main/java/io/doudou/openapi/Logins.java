@@ -136,8 +136,7 @@ final class Logins {
 
     /** Such a parameter stands for a login, and no method has it. */
     private Stream<Node> authorizationParameters() {
-        return root.at(root.at("paths").exists() ? "paths" : "webhooks")
-                .resolvedMembers()
+        return Operations.pathItems(root)
                 .flatMap(path -> Stream.concat(Stream.of(path), path.resolvedMembers()))
                 .flatMap(Logins::authorizationParameters);
     }
@@ -168,10 +167,7 @@ final class Logins {
     }
 
     private Stream<Node> allRequirements() {
-        var operations =
-                root.at(root.at("paths").exists() ? "paths" : "webhooks")
-                        .resolvedMembers()
-                        .flatMap(Node::resolvedMembers);
+        var operations = Operations.pathItems(root).flatMap(Node::resolvedMembers);
         return Stream.concat(Stream.of(root), operations)
                 .flatMap(each -> each.at("security").items().stream());
     }

@@ -41,6 +41,11 @@ record Method(
             this(type, null);
         }
 
+        /** An annotation of Doudou whose arguments are Java code. */
+        static Annotation ofCode(String type, @Nullable String arguments) {
+            return new Annotation(PACKAGE + type, arguments, true);
+        }
+
         /** The value in parentheses; empty without one. */
         String arguments() {
             if (value == null) {

@@ -1,6 +1,7 @@
 package io.doudou.openapi;
 
 import io.doudou.codec.tree.Json;
+import io.doudou.openapi.Declaration.Component;
 import io.doudou.openapi.DocumentSources.Detail;
 import io.doudou.openapi.Method.Annotation;
 
@@ -12,6 +13,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Converts the operations of a document to interface methods. Not thread-safe. */
 final class Operations {
@@ -20,8 +22,6 @@ final class Operations {
             Map.of(
                     "get", "Get", "post", "Post", "put", "Put", "patch", "Patch", "delete",
                     "Delete", "head", "Head");
-
-    private static final Annotation OTHER_MEMBERS = new Annotation("OtherMembers");
 
     private static final Set<String> UNSUPPORTED_VERBS =
             Set.of("head", "options", "trace", "query");
@@ -130,6 +130,11 @@ final class Operations {
                 .members()
                 .forEach((name, item) -> items.put("/" + name.replaceAll("[^\\w.-]+", "-"), item));
         return items;
+    }
+
+    /** The path items of a document, or its webhooks if it has no paths. */
+    static Stream<Node> pathItems(Node root) {
+        return root.at(root.at("paths").exists() ? "paths" : "webhooks").resolvedMembers();
     }
 
     private List<Operation> of(String path, Node item) {
@@ -328,8 +333,8 @@ final class Operations {
                 annotations.removeIf(each -> each.canonicalName().endsWith(".Query"));
                 annotations.addAll(
                         hasBodyVerb
-                                ? List.of(new Annotation("Query"), OTHER_MEMBERS)
-                                : List.of(OTHER_MEMBERS));
+                                ? List.of(new Annotation("Query"), Component.OTHER_MEMBERS)
+                                : List.of(Component.OTHER_MEMBERS));
             } else if (type.isObject() && (!in.equals("query") || !isFlattenable(node))) {
                 boolean isExploded = !Set.of("path", "header").contains(in) && style.isExploded();
                 // A list of objects has no exploded form, so servers take it as one text.

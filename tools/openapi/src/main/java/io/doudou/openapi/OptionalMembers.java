@@ -77,9 +77,7 @@ final class OptionalMembers {
         if (type.nullable()) {
             boolean isUpdate =
                     isPatched || (replaced.contains(identity) && !returned.contains(identity));
-            return isUpdate
-                    ? with(plain, type.wrappedIn("io.doudou.service.Change"), plain.constraints())
-                    : plain;
+            return isUpdate ? plain.with(type.wrappedIn(JavaType.CHANGE)) : plain;
         }
         return isPatched ? plain : withDefault(plain, property, type);
     }
@@ -92,10 +90,6 @@ final class OptionalMembers {
         var all = new ArrayList<>(plain.constraints());
         all.remove(Component.OMIT_NULL);
         all.addFirst(annotation.get());
-        return with(plain, type, all);
-    }
-
-    private static Component with(Component old, JavaType type, List<Method.Annotation> all) {
-        return new Component(old.name(), old.wireName(), type, all, old.doc());
+        return new Component(plain.name(), plain.wireName(), type, all, plain.doc());
     }
 }

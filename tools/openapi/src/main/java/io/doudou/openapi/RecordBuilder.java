@@ -50,30 +50,22 @@ final class RecordBuilder {
 
     private static boolean isRequired(Component component) {
         return component.isAsked()
-                && !isChange(component)
-                && !has(component, "OtherMembers")
+                && !component.isChange()
+                && !component.holdsOtherMembers()
                 && !component.type().isOptional();
     }
 
     /** The value of a component that is never null, until it is set; empty if there is none. */
     private String initialValue(Component component) {
-        if (isChange(component)) {
+        if (component.isChange()) {
             return out.imported(JavaType.CHANGE) + ".none()";
         }
         if (component.isRemainder()) {
             return out.type(component.type()) + ".NONE";
         }
-        return has(component, "OtherMembers")
+        return component.holdsOtherMembers()
                 ? "Map.of()"
                 : Presets.of(record, component).orElse("");
-    }
-
-    private static boolean isChange(Component component) {
-        return component.type().text().startsWith("Change<");
-    }
-
-    private static boolean has(Component component, String annotation) {
-        return component.constraints().contains(new Method.Annotation(annotation));
     }
 
     void write() {
@@ -88,7 +80,9 @@ final class RecordBuilder {
         fields();
         out.blankLine();
         out.line("private Builder() {}");
-        record.components().stream().filter(each -> !has(each, "NotSent")).forEach(this::setter);
+        record.components().stream()
+                .filter(each -> !each.constraints().contains(Component.NOT_SENT))
+                .forEach(this::setter);
         build();
         out.close();
     }
@@ -147,7 +141,7 @@ final class RecordBuilder {
         var type = out.type(component.type().withNullable());
         var statements = new ArrayList<String>();
         var note = "";
-        if (isChange(component)) {
+        if (component.isChange()) {
             type = type.substring(type.indexOf('<') + 1, type.length() - 1);
             statements.add("this.%s = %s.to(%1$s);".formatted(name, out.imported(JavaType.CHANGE)));
             note = type.matches("[^<]*@Nullable.*") ? " `null` is sent as null." : "";
@@ -169,7 +163,7 @@ final class RecordBuilder {
     /** A value that is set replaces the one that was received, except for unchanged elements. */
     private Optional<String> remainderUpdate(Component component) {
         var last = record.components().getLast();
-        if (!last.isRemainder() || component.isRemainder() || has(component, "OtherMembers")) {
+        if (!last.isRemainder() || component.isRemainder() || component.holdsOtherMembers()) {
             return Optional.empty();
         }
         var update =

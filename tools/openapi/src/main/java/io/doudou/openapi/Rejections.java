@@ -86,7 +86,7 @@ record Rejections(String status, Optional<Media> errorBody) {
     Optional<Annotation> annotation() {
         return status.equals(DEFAULT_STATUS)
                 ? Optional.empty()
-                : Optional.of(status("invalid = " + status));
+                : Optional.of(Annotation.ofCode("Status", "invalid = " + status));
     }
 
     /**
@@ -97,14 +97,12 @@ record Rejections(String status, Optional<Media> errorBody) {
     Optional<Annotation> annotation(Operation operation, String success) {
         var own = status(operation).orElse(status);
         if (own.equals(status)) {
-            return success.isEmpty() ? Optional.empty() : Optional.of(status(success));
+            return success.isEmpty()
+                    ? Optional.empty()
+                    : Optional.of(Annotation.ofCode("Status", success));
         }
         var before = success.isEmpty() ? "" : "value = " + success + ", ";
-        return Optional.of(status(before + "invalid = " + own));
-    }
-
-    private static Annotation status(String members) {
-        return new Annotation("io.doudou.service.Status", members, true);
+        return Optional.of(Annotation.ofCode("Status", before + "invalid = " + own));
     }
 
     /** The status that an operation documents for invalid requests. */

@@ -144,9 +144,7 @@ final class RequestBody {
         var hint = operation.name() + choice.suffix() + " body";
         var type =
                 side == Side.CALLER && media.isLooseJsonPatch()
-                        ? JavaType.ANYTHING
-                                .wrappedIn("java.util.Map", "String, ")
-                                .wrappedIn("java.util.List")
+                        ? JavaType.ANYTHING.inMap().wrappedIn("java.util.List")
                         : schemas.type(media.schema(), scope, hint);
         var sent = side == Side.CALLER ? media.fullType() : media.type();
         var name = signature.name(bodyName(type));
@@ -178,7 +176,7 @@ final class RequestBody {
         }
         return types.size() == 1
                 ? new Annotation("Content", media.sentType())
-                : new Annotation("io.doudou.service.Content", Media.arrayLiteral(types), true);
+                : Annotation.ofCode("Content", Media.arrayLiteral(types));
     }
 
     private static Annotation bodyAnnotation(String type, List<String> others) {
@@ -189,12 +187,11 @@ final class RequestBody {
                 others.size() == 1
                         ? SourceFile.quoted(others.getFirst())
                         : Media.arrayLiteral(others);
-        return new Annotation(
-                "io.doudou.service.Body",
+        return Annotation.ofCode(
+                "Body",
                 (type.isEmpty() ? "" : "value = " + SourceFile.quoted(type) + ", ")
                         + "also = "
-                        + also,
-                true);
+                        + also);
     }
 
     /** A body is named after its type: {@code pet}, {@code users}. */
@@ -326,9 +323,7 @@ final class RequestBody {
             omissions.add(values, "is left out: the files of a form need names");
             return;
         }
-        var type =
-                texts.of(values, scope, operation.name() + " field")
-                        .wrappedIn("java.util.Map", "String, ");
+        var type = texts.of(values, scope, operation.name() + " field").inMap();
         var name = signature.name("otherFields");
         signature.add(
                 name,

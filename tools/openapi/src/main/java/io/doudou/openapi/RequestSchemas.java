@@ -15,9 +15,7 @@ final class RequestSchemas {
     /** Collects them from all operations of a document. */
     RequestSchemas(Node root, Choices choices) {
         this.choices = choices;
-        root.at(root.at("paths").exists() ? "paths" : "webhooks")
-                .resolvedMembers()
-                .forEach(this::addRequests);
+        Operations.pathItems(root).forEach(this::addRequests);
     }
 
     private void addRequests(Node path) {

@@ -48,7 +48,7 @@ final class Results {
                     annotations.add(new Annotation("Content", media.sentType()));
                 } else if (xml.isPresent()) {
                     var types = Media.arrayLiteral(List.of("application/json", xml.get()));
-                    annotations.add(new Annotation("io.doudou.service.Content", types, true));
+                    annotations.add(Annotation.ofCode("Content", types));
                 } else if (mayHaveOwnType && Media.hasCustomJson(content)) {
                     // With @Content, a method responds whatever the caller accepts.
                     annotations.add(new Annotation("Content", "application/json"));

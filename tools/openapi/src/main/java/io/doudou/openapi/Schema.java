@@ -269,6 +269,13 @@ final class Schema {
         return of(node.at("items"));
     }
 
+    /** The member that its {@code discriminator} names; empty if it has none. */
+    String discriminator() {
+        var discriminator = node.at("discriminator");
+        // In Swagger 2 the discriminator is just the member's name.
+        return discriminator.isMap() ? discriminator.text("propertyName") : discriminator.text();
+    }
+
     /** The properties of an object, those of its {@code allOf} first. */
     Map<String, Node> properties() {
         var properties = ownProperties();

@@ -32,8 +32,6 @@ final class Schemas {
 
     private static final int DEPTH_MAX = 60;
 
-    private static final Method.Annotation OTHER_MEMBERS = new Method.Annotation("OtherMembers");
-
     private final ValueExamples examples;
     private final OptionalMembers optionalMembers;
     private final Scope packageScope;
@@ -81,12 +79,7 @@ final class Schemas {
         this.optionalMembers = new OptionalMembers(root, new Defaults(omissions));
         this.keywords = new UnusedKeywords(root);
         this.isXmlUsed = side == Side.SERVER && Media.isXmlUsed(root);
-        // Swagger 2 keeps its schemas in definitions.
-        var definitions = root.at("definitions");
-        var named =
-                (definitions.exists() ? definitions : root.at("components").at("schemas"))
-                        .members()
-                        .values();
+        var named = definitions(root).members().values();
         named.stream()
                 .map(each -> Names.unqualified(each.name()))
                 .forEach(each -> uses.merge(each, 1, Integer::sum));
@@ -107,6 +100,12 @@ final class Schemas {
                 .flatMap(each -> each.resolved().stream())
                 .filter(each -> isDeclared(Schema.of(each)))
                 .forEach(this::name);
+    }
+
+    /** The named schemas of a document. Swagger 2 keeps them in {@code definitions}. */
+    static Node definitions(Node root) {
+        var definitions = root.at("definitions");
+        return definitions.exists() ? definitions : root.at("components").at("schemas");
     }
 
     private String name(Node schema) {
@@ -346,17 +345,12 @@ final class Schemas {
             }
             var name = Names.uniqueMember(Names.member(wireName), taken);
             var doc = property.resolved().map(Schema::of).map(Schema::doc).orElse("");
-            if (caller.isPresent()) {
-                var plain = new Component(name, wireName, type, annotations, doc);
-                components.add(caller.get().component(schema, property, plain));
-                continue;
-            }
             if (side == Side.CALLER) {
+                var plain = new Component(name, wireName, type, annotations, doc);
                 components.add(
-                        former(
-                                schema,
-                                property,
-                                new Component(name, wireName, type, annotations, doc)));
+                        caller.isPresent()
+                                ? caller.get().component(schema, property, plain)
+                                : former(schema, property, plain));
                 continue;
             }
             boolean isRequired =
@@ -400,16 +394,10 @@ final class Schemas {
                 && !allowsMissing) {
             return plain;
         }
-        var annotations = new ArrayList<>(plain.constraints());
-        if (!plain.type().nullable()) {
-            annotations.add(Component.OMIT_NULL);
-        }
-        return new Component(
-                plain.name(),
-                plain.wireName(),
-                plain.type().orNull().optional(),
-                annotations,
-                plain.doc());
+        var optional = plain.type().orNull().optional();
+        return plain.type().nullable()
+                ? plain.with(optional)
+                : plain.with(optional, Component.OMIT_NULL);
     }
 
     private boolean hasRemainder(Schema schema) {
@@ -472,15 +460,16 @@ final class Schemas {
     }
 
     /** Whether a server would read null as an empty value, unless {@code OmitNull} forbids it. */
-    private boolean readsNullAsEmpty(JavaType type) {
+    private static boolean readsNullAsEmpty(JavaType type) {
         var text = type.text();
-        return side == Side.SERVER && (text.matches("(List|Set|Map)<.*") || text.equals("byte[]"));
+        return text.matches("(List|Set|Map)<.*") || text.equals("byte[]");
     }
 
     private static Component others(JavaType values, Set<String> taken) {
         var name = Names.uniqueMember("others", taken);
-        var type = values.wrappedIn("java.util.Map", "String, ");
-        return new Component(name, name, type, List.of(OTHER_MEMBERS), "all other members");
+        var type = values.inMap();
+        return new Component(
+                name, name, type, List.of(Component.OTHER_MEMBERS), "all other members");
     }
 
     /** Stores the example of a response for its schema. */
@@ -511,7 +500,7 @@ final class Schemas {
         if (schema.merged().stream().filter(each -> choices.isChoice(Schema.of(each))).count()
                 > 1) {
             omissions.add(schema.node(), "is a map, because its allOf combines several unions");
-            return JavaType.ANYTHING.wrappedIn("java.util.Map", "String, ");
+            return JavaType.ANYTHING.inMap();
         }
         if (schema.type().isEmpty() && !schema.parts().isEmpty()) {
             var typed =
@@ -627,6 +616,6 @@ final class Schemas {
 
     private JavaType map(Node values, Scope scope, String hint) {
         var value = values.isMap() ? type(values, scope, Names.singular(hint)) : JavaType.ANYTHING;
-        return value.wrappedIn("java.util.Map", "String, ");
+        return value.inMap();
     }
 }

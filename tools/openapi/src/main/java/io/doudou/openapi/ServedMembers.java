@@ -31,7 +31,7 @@ final class ServedMembers {
                                         .formatted(
                                                 SourceFile.quoted(tag.member()),
                                                 SourceFile.quoted(tag.value())))
-                .map(code -> new Annotation("io.doudou.service.Discriminator", code, true));
+                .map(code -> Annotation.ofCode("Discriminator", code));
     }
 
     /**
@@ -46,7 +46,7 @@ final class ServedMembers {
         if (isMarked(property, "writeOnly") && uses.isReceived(record)) {
             var mark =
                     isRequired
-                            ? new Annotation("io.doudou.service.WriteOnly", "required = true", true)
+                            ? Annotation.ofCode("WriteOnly", "required = true")
                             : new Annotation("WriteOnly");
             return marked(plain, isRequired, mark);
         }

@@ -129,7 +129,7 @@ final class Servers {
         }
         var path = "path = " + SourceFile.quoted(location.path().isEmpty() ? "/" : location.path());
         var value = name.isEmpty() ? "" : "value = " + SourceFile.quoted(name) + ", ";
-        return Optional.of(new Annotation("io.doudou.service.Server", value + path, true));
+        return Optional.of(Annotation.ofCode("Server", value + path));
     }
 
     /** The first word by which an address differs: {@code uploads}. */

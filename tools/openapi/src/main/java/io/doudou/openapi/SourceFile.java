@@ -207,10 +207,10 @@ final class SourceFile {
         depth++;
         line("/** An alternative that the document does not describe, with all its members. */");
         annotation(new Annotation("IfUnknown"));
-        var members = type(JavaType.ANYTHING.wrappedIn("java.util.Map", "String, "));
+        var members = type(JavaType.ANYTHING.inMap());
         list(
                 "record " + name,
-                List.of(text(new Annotation("OtherMembers")) + " " + members + " members"),
+                List.of(text(Component.OTHER_MEMBERS) + " " + members + " members"),
                 " implements " + choice.name() + " {}");
         close();
     }
@@ -233,8 +233,7 @@ final class SourceFile {
                         || !record.faultArguments().isEmpty();
         boolean omitsAllNulls =
                 record.components().stream().anyMatch(Component::omitsNull)
-                        && record.components().stream()
-                                .noneMatch(each -> each.type().text().startsWith("Change<"))
+                        && record.components().stream().noneMatch(Component::isChange)
                         && record.components().stream()
                                 .allMatch(each -> each.omitsNull() || !each.type().nullable());
         if (omitsAllNulls) {
@@ -267,11 +266,9 @@ final class SourceFile {
     private void constructor(RecordType record) {
         line("/** A new value to send. */");
         var asked = record.components().stream().filter(Component::isAsked);
-        list(
+        open(
                 "public " + record.name(),
-                asked.map(each -> type(each.type().withNullable()) + " " + each.name()).toList(),
-                " {");
-        depth++;
+                asked.map(each -> type(each.type().withNullable()) + " " + each.name()).toList());
         call("this", record.components().stream().map(this::argument).toList());
         close();
     }
@@ -293,8 +290,7 @@ final class SourceFile {
     /** Writes the factory method of an error record. */
     private void factory(RecordType error) {
         line("/** Converts a fault to the error that the document describes. */");
-        line("public static " + error.name() + " of(" + imported(FAULT) + " fault, String path) {");
-        depth++;
+        open("public static " + error.name() + " of(" + imported(FAULT) + " fault, String path)");
         list("return new " + error.name(), error.faultArguments(), ";");
         close();
         Stream.of("java.time.Instant", "java.util.List", "java.util.Map")

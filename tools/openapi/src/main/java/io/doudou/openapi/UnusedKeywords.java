@@ -91,8 +91,7 @@ final class UnusedKeywords {
     /** Adds one message with a line for each unused keyword, if there are any. */
     void report(Omissions omissions) {
         check(root, OF_ROOT);
-        root.at(root.at("paths").exists() ? "paths" : "webhooks")
-                .resolvedMembers()
+        Operations.pathItems(root)
                 .filter(each -> !each.name().startsWith("x-"))
                 .forEach(this::checkPath);
         uses.forEach((key, use) -> checkValue(use, applied.getOrDefault(key, Set.of())));

@@ -46,8 +46,7 @@ final class XmlNames {
         return Optional.of(
                 members.size() == 1 && !xmlName.isEmpty()
                         ? new Annotation("XmlName", xmlName)
-                        : new Annotation(
-                                "io.doudou.service.XmlName", String.join(", ", members), true));
+                        : Annotation.ofCode("XmlName", String.join(", ", members)));
     }
 
     /** The XML name; elements of an unwrapped list have the name of their own schema. */
