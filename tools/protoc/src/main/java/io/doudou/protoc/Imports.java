@@ -86,6 +86,11 @@ final class Imports {
         return nestedNames.contains(outermost) ? from + "." + name : name;
     }
 
+    /** An annotation of Doudou with a string, which must be escaped already. */
+    String annotation(String name, String value) {
+        return "@" + of("io.doudou.service." + name) + "(\"" + value + "\")";
+    }
+
     /** Canonical names, sorted. */
     Set<String> used() {
         return used;

@@ -201,11 +201,7 @@ final class Names {
 
     /** The name of a generated member, with underscores after it until the file does not use it. */
     static String unused(String wanted, Collection<String> taken) {
-        var name = new StringBuilder(wanted);
-        while (taken.contains(name.toString())) {
-            name.append('_');
-        }
-        return name.toString();
+        return free(wanted, name -> !taken.contains(name));
     }
 
     /** The simple names of a type and of those around it, which no type within it may have. */

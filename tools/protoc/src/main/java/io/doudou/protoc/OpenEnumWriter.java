@@ -59,10 +59,7 @@ final class OpenEnumWriter {
         var field = Names.constant(constant);
         text.doc(comments.comment(constant), List.of());
         if (!field.equals(constant.getName())) {
-            text.line(
-                    "@%s(\"%s\")"
-                            .formatted(
-                                    imports.of("io.doudou.service.JsonName"), constant.getName()));
+            text.line(imports.annotation("JsonName", constant.getName()));
         }
         text.line(
                 "@%s(%s) %s %s = %s.%s;"

@@ -87,7 +87,7 @@ final class Types {
         return field.isMapField() ? field.getMessageType().findFieldByNumber(2) : field;
     }
 
-    /** The canonical name of the Java type of one value, boxed; empty for generated types. */
+    /** The canonical name of the Java type of one value, boxed; empty for messages and enums. */
     static String boxed(FieldDescriptor field) {
         return switch (field.getType()) {
             case DOUBLE -> "java.lang.Double";
@@ -97,8 +97,7 @@ final class Types {
             case BOOL -> "java.lang.Boolean";
             case STRING -> "java.lang.String";
             case BYTES -> "byte[]";
-            case MESSAGE -> ofWellKnown(field.getMessageType()).orElse("");
-            case ENUM, GROUP -> "";
+            case MESSAGE, ENUM, GROUP -> "";
         };
     }
 

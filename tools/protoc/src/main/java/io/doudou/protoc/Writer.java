@@ -177,13 +177,12 @@ final class Writer {
     }
 
     private String jsonName(String name) {
-        return "@%s(\"%s\")"
-                .formatted(
-                        imports.of(SERVICE + "JsonName"),
-                        name.replace("\\", "\\\\")
-                                .replace("\"", "\\\"")
-                                .replace("\n", "\\n")
-                                .replace("\r", "\\r"));
+        return imports.annotation(
+                "JsonName",
+                name.replace("\\", "\\\\")
+                        .replace("\"", "\\\"")
+                        .replace("\n", "\\n")
+                        .replace("\r", "\\r"));
     }
 
     private String onWire(FieldDescriptor field) {
@@ -213,16 +212,11 @@ final class Writer {
     }
 
     private String boxed(FieldDescriptor field) {
-        var known = Types.boxed(field);
-        if (known.equals("java.util.List")) {
-            return generic(known, imports.of("java.lang.String"));
-        }
-        if (!known.isEmpty()) {
-            return imports.of(known);
-        }
-        return field.getJavaType() == FieldDescriptor.JavaType.ENUM
-                ? imports.of(field.getEnumType())
-                : imports.of(field.getMessageType());
+        return switch (field.getJavaType()) {
+            case MESSAGE -> whole(field.getMessageType());
+            case ENUM -> imports.of(field.getEnumType());
+            default -> imports.of(Types.boxed(field));
+        };
     }
 
     /** The type of a value that is always present. */
@@ -233,7 +227,7 @@ final class Writer {
 
     void write(ServiceDescriptor service, RoutePlan routes, JavaText text) {
         text.doc(comments.comment(service), List.of());
-        text.line("@%s(\"%s\")".formatted(imports.of(SERVICE + "Service"), Names.service(service)));
+        text.line(imports.annotation("Service", Names.service(service)));
         text.open("public interface " + Names.type(service));
         for (var method : service.getMethods()) {
             text.blankLine();
@@ -264,26 +258,18 @@ final class Writer {
                         .collect(Collectors.joining());
         text.doc((comments.comment(method) + others).strip(), docs);
         if (Types.isOfJdk(method.getOutputType())) {
-            text.line(
-                    "@%s(\"%s\")"
-                            .formatted(
-                                    imports.of(SERVICE + "ResultOnWire"),
-                                    method.getOutputType().getFullName()));
+            text.line(imports.annotation("ResultOnWire", method.getOutputType().getFullName()));
         }
         if (method.getOptions().getDeprecated()) {
             text.line("@" + imports.of("java.lang.Deprecated"));
         }
         if (!route.verb().isEmpty()) {
-            text.line("@%s(\"%s\")".formatted(imports.of(SERVICE + route.verb()), route.path()));
+            text.line(imports.annotation(route.verb(), route.path()));
         }
         write(route.rules(), text);
         if (!Names.isReversible(method)) {
-            text.line(
-                    "@%s(\"%s/%s\")"
-                            .formatted(
-                                    imports.of(SERVICE + "RpcName"),
-                                    method.getService().getFullName(),
-                                    method.getName()));
+            var name = method.getService().getFullName() + "/" + method.getName();
+            text.line(imports.annotation("RpcName", name));
         }
         text.list(result(method) + " " + Names.method(method), parameters, ";");
     }
@@ -321,7 +307,7 @@ final class Writer {
         return method.isServerStreaming() ? stream(message) : message;
     }
 
-    /** The type of a request or a response. */
+    /** The type of a message, as a request, a response or the value of a field. */
     private String whole(Descriptor message) {
         return Types.isFieldMask(message)
                 ? generic("java.util.List", imports.of("java.lang.String"))
