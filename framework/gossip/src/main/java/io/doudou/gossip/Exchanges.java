@@ -42,8 +42,7 @@ final class Exchanges {
     /** That minimum is also at least the exchange interval divided by this, for large clusters. */
     private static final int GAP_DIVISOR = 60;
 
-    private final Parts parts;
-    private final Outlet outlet;
+    private final SharedParts parts;
     private final RandomGenerator random;
     private final String ownName;
     private final long intervalNanos;
@@ -62,13 +61,9 @@ final class Exchanges {
     private long done;
     private long failed;
 
-    /** The collaborators of this class. */
-    record Parts(MemberTable table, StateRules rules, Streams streams, Timers timers) {}
-
-    Exchanges(Setup setup, Parts parts, Outlet outlet, RandomGenerator random) {
+    Exchanges(Setup setup, SharedParts parts, RandomGenerator random) {
         var profile = setup.profile();
         this.parts = parts;
-        this.outlet = outlet;
         this.random = random;
         this.ownName = setup.self().name();
         this.intervalNanos = profile.pushPullInterval().toNanos();
@@ -79,7 +74,7 @@ final class Exchanges {
     /** Starts after a random delay, so that nodes which start together do not exchange together. */
     void start(long nowNanos) {
         lastNanos = nowNanos;
-        parts.timers.set(period, nowNanos + random.nextLong(intervalNanos) + intervalNanos);
+        parts.timers().set(period, nowNanos + random.nextLong(intervalNanos) + intervalNanos);
     }
 
     /** Joins through the member at this address. */
@@ -89,7 +84,7 @@ final class Exchanges {
 
     /** Exchanges lists with one random member now. */
     void exchangeWithRandomMember(long nowNanos) {
-        for (var entry : parts.table.choose(1, this::isCandidate)) {
+        for (var entry : parts.table().choose(1, this::isCandidate)) {
             open(nowNanos, entry.address(), false);
         }
     }
@@ -97,10 +92,10 @@ final class Exchanges {
     /** Called when a member joined. */
     void joined(long nowNanos) {
         joined++;
-        if (joined >= Math.max(BURST_CHANGES, parts.table.size() / MEMBERS_PER_BURST_JOIN)
+        if (joined >= Math.max(BURST_CHANGES, parts.table().size() / MEMBERS_PER_BURST_JOIN)
                 && !burstTimer.isSet()) {
             long at = Math.max(nowNanos, lastNanos + gapNanos());
-            parts.timers.set(burstTimer, at + random.nextLong(GAP_MIN_NANOS));
+            parts.timers().set(burstTimer, at + random.nextLong(GAP_MIN_NANOS));
         }
     }
 
@@ -113,12 +108,12 @@ final class Exchanges {
     int merge(long nowNanos, PushPull theirs) {
         int changes = 0;
         for (var nodeState : theirs.nodes()) {
-            if (parts.rules.merge(nowNanos, nodeState)) {
+            if (parts.rules().merge(nowNanos, nodeState)) {
                 changes++;
             }
         }
         if (!theirs.userState().isEmpty()) {
-            outlet.merged(theirs.userState(), theirs.joins());
+            parts.outlet().merged(theirs.userState(), theirs.joins());
         }
         done++;
         return changes;
@@ -133,8 +128,8 @@ final class Exchanges {
     }
 
     private void period(long nowNanos) {
-        long next = Formulas.pushPullNanos(intervalNanos, parts.table.size());
-        parts.timers.set(period, nowNanos + next);
+        long next = Formulas.pushPullNanos(intervalNanos, parts.table().size());
+        parts.timers().set(period, nowNanos + next);
         exchangeWithRandomMember(nowNanos);
     }
 
@@ -147,54 +142,55 @@ final class Exchanges {
     }
 
     private PushPull state(boolean joins) {
-        return new PushPull(joins, parts.table.nodeStates(), outlet.localState(joins));
+        return new PushPull(joins, parts.table().nodeStates(), parts.outlet().localState(joins));
     }
 
     private void open(long nowNanos, Address with, boolean joins) {
         lastNanos = nowNanos;
         joined = 0;
         inFlight++;
-        parts.streams.open(
-                with,
-                state(joins),
-                nowNanos + deadlineNanos,
-                new Streams.StreamCallback() {
-                    @Override
-                    public void onAck(long nowNanos, StreamMessage response) {
-                        if (response instanceof PushPull theirs) {
-                            inFlight--;
-                            ended(nowNanos, with, joins, theirs);
-                        } else {
-                            failed(nowNanos, StreamFailure.MALFORMED);
-                        }
-                    }
+        parts.streams()
+                .open(
+                        with,
+                        state(joins),
+                        nowNanos + deadlineNanos,
+                        new Streams.StreamCallback() {
+                            @Override
+                            public void onAck(long nowNanos, StreamMessage response) {
+                                if (response instanceof PushPull theirs) {
+                                    inFlight--;
+                                    ended(nowNanos, with, joins, theirs);
+                                } else {
+                                    failed(nowNanos, StreamFailure.MALFORMED);
+                                }
+                            }
 
-                    @Override
-                    public void failed(long nowNanos, StreamFailure why) {
-                        inFlight--;
-                        failed++;
-                        if (joins) {
-                            outlet.noticed(new JoinFailed(with, why));
-                        }
-                    }
-                });
+                            @Override
+                            public void failed(long nowNanos, StreamFailure why) {
+                                inFlight--;
+                                failed++;
+                                if (joins) {
+                                    parts.outlet().noticed(new JoinFailed(with, why));
+                                }
+                            }
+                        });
     }
 
     private void ended(long nowNanos, Address with, boolean joins, PushPull theirs) {
-        long refutations = parts.rules.refutations();
+        long refutations = parts.rules().refutations();
         int changes = mergeResponse(nowNanos, theirs);
         if (joins) {
             rounds = 0;
-            outlet.noticed(new JoinSucceeded(with));
+            parts.outlet().noticed(new JoinSucceeded(with));
         }
-        boolean isBurst = changes >= BURST_CHANGES || parts.rules.refutations() > refutations;
+        boolean isBurst = changes >= BURST_CHANGES || parts.rules().refutations() > refutations;
         if (!isBurst || !with.equals(partner)) {
             rounds = 0;
         }
         if (isBurst && rounds < ROUNDS_MAX) {
             rounds++;
             partner = with;
-            parts.timers.set(repeatTimer, nowNanos + REPEAT_DELAY_INTERVALS * gossipNanos);
+            parts.timers().set(repeatTimer, nowNanos + REPEAT_DELAY_INTERVALS * gossipNanos);
         }
     }
 
@@ -203,14 +199,14 @@ final class Exchanges {
      * it. memberlist gossips all of it, so each node of a growing cluster resends the whole list.
      */
     private int mergeResponse(long nowNanos, PushPull theirs) {
-        boolean isAlone = parts.table.present() <= 1 && inFlight == 0;
+        boolean isAlone = parts.table().present() <= 1 && inFlight == 0;
         return isAlone
-                ? parts.rules.withoutGossip(() -> merge(nowNanos, theirs))
+                ? parts.rules().withoutGossip(() -> merge(nowNanos, theirs))
                 : merge(nowNanos, theirs);
     }
 
     private long gapNanos() {
-        long scaled = Formulas.pushPullNanos(intervalNanos, parts.table.size());
+        long scaled = Formulas.pushPullNanos(intervalNanos, parts.table().size());
         return Math.max(GAP_MIN_NANOS, scaled / GAP_DIVISOR);
     }
 }

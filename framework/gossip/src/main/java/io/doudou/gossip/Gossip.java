@@ -32,16 +32,11 @@ final class Gossip {
     private final Timer timer = new Timer(this::round);
     private long roundNanos;
 
-    Gossip(
-            Setup setup,
-            MemberTable table,
-            PacketSender packetSender,
-            Timers timers,
-            RandomGenerator random) {
+    Gossip(Setup setup, SharedParts parts, RandomGenerator random) {
         var profile = setup.profile();
-        this.table = table;
-        this.packetSender = packetSender;
-        this.timers = timers;
+        this.table = parts.table();
+        this.packetSender = parts.packetSender();
+        this.timers = parts.timers();
         this.random = random;
         this.ownName = setup.self().name();
         this.nodes = profile.gossipNodes();

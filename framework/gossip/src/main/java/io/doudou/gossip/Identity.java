@@ -24,12 +24,16 @@ public record Identity(String name, Address address, Bytes meta, Versions versio
         if (name.isEmpty()) {
             throw new IllegalArgumentException("a node needs a name");
         }
+        requireMetaSize(meta);
+        if (!versions.isValid()) {
+            throw new IllegalArgumentException("versions cannot be " + versions);
+        }
+    }
+
+    static void requireMetaSize(Bytes meta) {
         if (meta.length() > META_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "metadata of " + meta.length() + " bytes is over " + META_BYTES_MAX);
-        }
-        if (!versions.isValid()) {
-            throw new IllegalArgumentException("versions cannot be " + versions);
         }
     }
 }

@@ -8,7 +8,6 @@ import io.doudou.gossip.MemberEvent.MemberLeft;
 import io.doudou.gossip.MemberEvent.MemberRecovered;
 import io.doudou.gossip.MemberEvent.MemberSuspected;
 import io.doudou.gossip.MemberEvent.MemberUpdated;
-import io.doudou.gossip.Notice.DatagramsBlocked;
 import io.doudou.gossip.Notice.LeaveSpread;
 import io.doudou.gossip.Notice.StoodStill;
 import io.doudou.gossip.wire.Address;
@@ -85,43 +84,22 @@ public final class Membership {
         table = new MemberTable(self.name(), random, profile.gossipToTheDead().toNanos());
         awareness = new Awareness(profile.awarenessMax());
         responseLimit = new ResponseLimit(setup.limits().strangerRepliesPerSecond());
-        var ruleParts =
-                new StateRules.Parts(table, changeQueue, awareness, timers, new MemberChanges());
+        var changes = new MemberChanges();
+        var ruleParts = new StateRules.Parts(table, changeQueue, awareness, timers, changes);
         rules = new StateRules(setup, Admission.strict(setup), codec, ruleParts);
         packetSender = new PacketSender(setup, codec, outlet, table, changeQueue);
-        gossip = new Gossip(setup, table, packetSender, timers, random);
         streams = new Streams(outlet);
-        exchanges =
-                new Exchanges(
-                        setup, new Exchanges.Parts(table, rules, streams, timers), outlet, random);
-        reconnector =
-                new Reconnector(
-                        setup, new Reconnector.Parts(table, rules, exchanges, timers), random);
-        var relays = new Relays(setup, packetSender, timers, sequence, source);
-        pings = new Pings(profile, packetSender, timers, sequence, source, outlet);
-        prober =
-                new Prober(
-                        setup,
-                        new Prober.Parts(
-                                table,
-                                rules,
-                                awareness,
-                                packetSender,
-                                streams,
-                                timers,
-                                sequence,
-                                new ProbeResults()),
-                        random,
-                        source);
-        nameClaims =
-                new NameClaims(
-                        profile,
-                        new NameClaims.Parts(table, rules, prober, streams, timers, sequence));
-        addressCheck =
-                new OwnAddressCheck(
-                        setup,
-                        new OwnAddressCheck.Parts(table, packetSender, timers, sequence, outlet),
-                        source);
+        var parts =
+                new SharedParts(
+                        table, rules, packetSender, streams, timers, sequence, source, outlet);
+        gossip = new Gossip(setup, parts, random);
+        exchanges = new Exchanges(setup, parts, random);
+        reconnector = new Reconnector(setup, parts, exchanges, random);
+        var relays = new Relays(setup, parts);
+        pings = new Pings(profile, parts);
+        prober = new Prober(setup, parts, awareness, changes, random);
+        nameClaims = new NameClaims(profile, parts, prober);
+        addressCheck = new OwnAddressCheck(setup, parts);
         inbox =
                 new Inbox(
                         setup,
@@ -241,10 +219,7 @@ public final class Membership {
      * @throws IllegalArgumentException over {@link Identity#META_BYTES_MAX}
      */
     public void updateMeta(long nowNanos, Bytes meta) {
-        if (meta.length() > Identity.META_BYTES_MAX) {
-            throw new IllegalArgumentException(
-                    "metadata of " + meta.length() + " bytes is over " + Identity.META_BYTES_MAX);
-        }
+        Identity.requireMetaSize(meta);
         var own = rules.own();
         var next = own(own.incarnation() + 1, meta);
         requireFits(next);
@@ -393,7 +368,8 @@ public final class Membership {
                 }
                 case MemberDied(var member) -> nameClaims.gone(nowNanos, member.name());
                 case MemberLeft(var member) -> nameClaims.gone(nowNanos, member.name());
-                case MemberForgotten _, MemberUpdated _, MemberSuspected _, MemberRecovered _ -> {}
+                case MemberForgotten(var member) -> nameClaims.gone(nowNanos, member.name());
+                case MemberUpdated _, MemberSuspected _, MemberRecovered _ -> {}
             }
             outlet.changed(event);
         }
@@ -406,28 +382,6 @@ public final class Membership {
         @Override
         public void contested(long nowNanos, Entry entry, Alive claim) {
             nameClaims.claimed(nowNanos, entry, claim);
-        }
-    }
-
-    /** Handles the results of probes. */
-    private final class ProbeResults implements Prober.Listener {
-
-        @Override
-        public void onAck(Member member, long roundTripNanos) {
-            outlet.answered(member, roundTripNanos);
-        }
-
-        @Override
-        public void onlyByStream(Member member) {
-            outlet.noticed(new DatagramsBlocked(member));
-        }
-
-        @Override
-        public void forgotten(long nowNanos, Entry entry) {
-            var event = new MemberForgotten(entry.member());
-            reconnector.changed(nowNanos, event);
-            nameClaims.gone(nowNanos, entry.name());
-            outlet.changed(event);
         }
     }
 }

@@ -34,19 +34,11 @@ final class NameClaims {
     /** The other members should learn of the death first, or they would refuse the claim. */
     private static final int GOSSIPS_BEFORE = 3;
 
-    private final Parts parts;
+    private final SharedParts parts;
+    private final Prober prober;
     private final long reclaimNanos;
     private final long spreadNanos;
     private final Map<String, Claim> claims = new HashMap<>();
-
-    /** The collaborators of this class. */
-    record Parts(
-            MemberTable table,
-            StateRules rules,
-            Prober prober,
-            Streams streams,
-            Timers timers,
-            Sequence sequence) {}
 
     /** The last claim of a node to the name of another one. */
     private static final class Claim {
@@ -61,8 +53,9 @@ final class NameClaims {
         }
     }
 
-    NameClaims(Profile profile, Parts parts) {
+    NameClaims(Profile profile, SharedParts parts, Prober prober) {
         this.parts = parts;
+        this.prober = prober;
         this.reclaimNanos = profile.deadNodeReclaim().toNanos();
         this.spreadNanos = GOSSIPS_BEFORE * profile.gossipInterval().toNanos();
     }
@@ -71,7 +64,7 @@ final class NameClaims {
     void claimed(long nowNanos, Entry entry, Alive alive) {
         if (entry.isPresent()) {
             // Its process may be gone, and then the other node should not wait for long.
-            parts.prober.probeNext(entry);
+            prober.probeNext(entry);
         }
         if (reclaimNanos == 0) {
             return;
@@ -91,7 +84,7 @@ final class NameClaims {
     void gone(long nowNanos, String name) {
         var claim = claims.get(name);
         if (claim != null) {
-            parts.timers.set(claim.timer, nowNanos + spreadNanos);
+            parts.timers().set(claim.timer, nowNanos + spreadNanos);
         }
     }
 
@@ -100,12 +93,12 @@ final class NameClaims {
         if (claim == null || claim.isProbing) {
             return;
         }
-        var entry = parts.table.find(name);
+        var entry = parts.table().find(name);
         if (nowNanos - claim.receivedNanos > FRESH_NANOS) {
             claims.remove(name);
-        } else if (entry == null || parts.rules.mayMove(nowNanos, entry)) {
+        } else if (entry == null || parts.rules().mayMove(nowNanos, entry)) {
             claims.remove(name);
-            parts.rules.alive(nowNanos, claim.alive);
+            parts.rules().alive(nowNanos, claim.alive);
         } else if (!entry.isPresent()) {
             probe(nowNanos, entry, claim);
         }
@@ -114,22 +107,24 @@ final class NameClaims {
     /** Tries a connection to a dead member, to learn whether its process is gone. */
     private void probe(long nowNanos, Entry entry, Claim claim) {
         claim.isProbing = true;
-        parts.streams.open(
-                entry.address(),
-                new Ping(parts.sequence.next(), entry.name(), Source.NONE),
-                nowNanos + TIMEOUT_NANOS,
-                new Streams.StreamCallback() {
-                    @Override
-                    public void onAck(long nowNanos, StreamMessage response) {
-                        onProbed(nowNanos, entry, claim, false);
-                    }
+        parts.streams()
+                .open(
+                        entry.address(),
+                        new Ping(parts.sequence().next(), entry.name(), Source.NONE),
+                        nowNanos + TIMEOUT_NANOS,
+                        new Streams.StreamCallback() {
+                            @Override
+                            public void onAck(long nowNanos, StreamMessage response) {
+                                onProbed(nowNanos, entry, claim, false);
+                            }
 
-                    @Override
-                    public void failed(long nowNanos, StreamFailure why) {
-                        var isGone = why == StreamFailure.REFUSED && !entry.refusesThoughAlive;
-                        onProbed(nowNanos, entry, claim, isGone);
-                    }
-                });
+                            @Override
+                            public void failed(long nowNanos, StreamFailure why) {
+                                var isGone =
+                                        why == StreamFailure.REFUSED && !entry.refusesThoughAlive;
+                                onProbed(nowNanos, entry, claim, isGone);
+                            }
+                        });
     }
 
     private void onProbed(long nowNanos, Entry entry, Claim claim, boolean isGone) {
@@ -139,7 +134,7 @@ final class NameClaims {
             decide(nowNanos, entry.name());
         } else {
             long reclaimable = entry.sinceNanos() + reclaimNanos + 1;
-            parts.timers.set(claim.timer, Math.max(nowNanos, reclaimable));
+            parts.timers().set(claim.timer, Math.max(nowNanos, reclaimable));
         }
     }
 }

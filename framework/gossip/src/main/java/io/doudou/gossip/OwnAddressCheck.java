@@ -2,7 +2,6 @@ package io.doudou.gossip;
 
 import io.doudou.gossip.Timers.Timer;
 import io.doudou.gossip.wire.IndirectPing;
-import io.doudou.gossip.wire.Source;
 import io.doudou.gossip.wire.Status;
 
 import java.time.Duration;
@@ -22,9 +21,8 @@ final class OwnAddressCheck {
     /** Others need a moment to hear of this node, and a helper some time for its ping. */
     private static final long PAUSE_NANOS_MIN = Duration.ofSeconds(1).toNanos();
 
-    private final Parts parts;
+    private final SharedParts parts;
     private final Identity self;
-    private final Source source;
     private final long pauseNanos;
     private final Timer timer = new Timer(this::requestPing);
     private boolean began;
@@ -32,18 +30,9 @@ final class OwnAddressCheck {
     private int failures;
     private long pingSequence = -1;
 
-    /** The collaborators of this class. */
-    record Parts(
-            MemberTable table,
-            PacketSender packetSender,
-            Timers timers,
-            Sequence sequence,
-            Outlet outlet) {}
-
-    OwnAddressCheck(Setup setup, Parts parts, Source source) {
+    OwnAddressCheck(Setup setup, SharedParts parts) {
         this.parts = parts;
         this.self = setup.self();
-        this.source = source;
         this.pauseNanos = Math.max(PAUSE_NANOS_MIN, setup.profile().probeInterval().toNanos());
     }
 
@@ -51,27 +40,33 @@ final class OwnAddressCheck {
     void memberJoined(long nowNanos) {
         if (!began) {
             began = true;
-            parts.timers.set(timer, nowNanos + pauseNanos);
+            parts.timers().set(timer, nowNanos + pauseNanos);
         }
     }
 
     private void requestPing(long nowNanos) {
-        var helpers = parts.table.choose(1, this::mayHelp);
+        var helpers = parts.table().choose(1, this::mayHelp);
         if (tries == TRIES) {
             pingSequence = -1;
             if (failures == TRIES) {
-                parts.outlet.unreached(self.address());
+                parts.outlet().unreached(self.address());
             }
         } else if (helpers.isEmpty()) {
             // The next member that joins will help.
             began = false;
         } else {
             tries++;
-            pingSequence = parts.sequence.next();
-            parts.timers.set(timer, nowNanos + pauseNanos);
-            parts.packetSender.send(
-                    helpers.getFirst().address(),
-                    new IndirectPing(pingSequence, self.name(), self.address(), true, source));
+            pingSequence = parts.sequence().next();
+            parts.timers().set(timer, nowNanos + pauseNanos);
+            parts.packetSender()
+                    .send(
+                            helpers.getFirst().address(),
+                            new IndirectPing(
+                                    pingSequence,
+                                    self.name(),
+                                    self.address(),
+                                    true,
+                                    parts.source()));
         }
     }
 
@@ -87,7 +82,7 @@ final class OwnAddressCheck {
             return false;
         }
         pingSequence = -1;
-        parts.timers.cancel(timer);
+        parts.timers().cancel(timer);
         return true;
     }
 

@@ -2,7 +2,6 @@ package io.doudou.gossip;
 
 import io.doudou.gossip.Timers.Timer;
 import io.doudou.gossip.wire.Ping;
-import io.doudou.gossip.wire.Source;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -12,35 +11,22 @@ final class Pings {
 
     private static final long NO_RESPONSE = -1;
 
-    private final PacketSender packetSender;
-    private final Timers timers;
-    private final Sequence sequence;
-    private final Source source;
-    private final Outlet outlet;
+    private final SharedParts parts;
     private final long timeoutNanos;
     private final Map<Long, PendingPing> pending = new HashMap<>();
 
     private record PendingPing(long sentNanos, Timer timeout) {}
 
-    Pings(
-            Profile profile,
-            PacketSender packetSender,
-            Timers timers,
-            Sequence sequence,
-            Source source,
-            Outlet outlet) {
-        this.packetSender = packetSender;
-        this.timers = timers;
-        this.sequence = sequence;
-        this.source = source;
-        this.outlet = outlet;
+    Pings(Profile profile, SharedParts parts) {
+        this.parts = parts;
         this.timeoutNanos = profile.probeTimeout().toNanos();
     }
 
     /** Pings a member; returns the number that identifies the result. */
     long ping(long nowNanos, Entry entry) {
         long pingSequence = begin(nowNanos, nowNanos + timeoutNanos);
-        packetSender.send(entry.address(), new Ping(pingSequence, entry.name(), source));
+        parts.packetSender()
+                .send(entry.address(), new Ping(pingSequence, entry.name(), parts.source()));
         return pingSequence;
     }
 
@@ -50,10 +36,10 @@ final class Pings {
     }
 
     private long begin(long nowNanos, long deadlineNanos) {
-        long pingSequence = sequence.next();
+        long pingSequence = parts.sequence().next();
         var timeout = new Timer(now -> end(pingSequence, NO_RESPONSE));
         pending.put(pingSequence, new PendingPing(nowNanos, timeout));
-        timers.set(timeout, deadlineNanos);
+        parts.timers().set(timeout, deadlineNanos);
         return pingSequence;
     }
 
@@ -61,13 +47,13 @@ final class Pings {
     void onAck(long nowNanos, long ackSequence) {
         var waiting = pending.get(ackSequence);
         if (waiting != null) {
-            timers.cancel(waiting.timeout);
+            parts.timers().cancel(waiting.timeout);
             end(ackSequence, nowNanos - waiting.sentNanos);
         }
     }
 
     private void end(long pingSequence, long roundTripNanos) {
         pending.remove(pingSequence);
-        outlet.pinged(pingSequence, roundTripNanos);
+        parts.outlet().pinged(pingSequence, roundTripNanos);
     }
 }

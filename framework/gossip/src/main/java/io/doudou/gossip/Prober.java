@@ -1,11 +1,12 @@
 package io.doudou.gossip;
 
+import io.doudou.gossip.MemberEvent.MemberForgotten;
+import io.doudou.gossip.Notice.DatagramsBlocked;
 import io.doudou.gossip.Timers.Timer;
 import io.doudou.gossip.wire.Ack;
 import io.doudou.gossip.wire.Dead;
 import io.doudou.gossip.wire.IndirectPing;
 import io.doudou.gossip.wire.Ping;
-import io.doudou.gossip.wire.Source;
 import io.doudou.gossip.wire.Status;
 import io.doudou.gossip.wire.StreamMessage;
 import io.doudou.gossip.wire.Suspect;
@@ -68,9 +69,10 @@ final class Prober {
     private static final double TIMEOUTS_UNTIL_NACKS = 2.5;
 
     private final Setup setup;
-    private final Parts parts;
+    private final SharedParts parts;
+    private final Awareness awareness;
+    private final StateRules.Changes changes;
     private final RandomGenerator random;
-    private final Source source;
     private final String ownName;
     private final long intervalNanos;
     private final long timeoutNanos;
@@ -101,31 +103,17 @@ final class Prober {
     private long roundTrips;
     private long roundTripNanos;
 
-    /** The collaborators of this class. */
-    record Parts(
-            MemberTable table,
-            StateRules rules,
+    Prober(
+            Setup setup,
+            SharedParts parts,
             Awareness awareness,
-            PacketSender packetSender,
-            Streams streams,
-            Timers timers,
-            Sequence sequence,
-            Listener listener) {}
-
-    /** Receives probe results other than changes of member state. */
-    interface Listener {
-        void onAck(Member member, long roundTripNanos);
-
-        void onlyByStream(Member member);
-
-        void forgotten(long nowNanos, Entry entry);
-    }
-
-    Prober(Setup setup, Parts parts, RandomGenerator random, Source source) {
+            StateRules.Changes changes,
+            RandomGenerator random) {
         this.setup = setup;
         this.parts = parts;
+        this.awareness = awareness;
+        this.changes = changes;
         this.random = random;
-        this.source = source;
         this.ownName = setup.self().name();
         this.intervalNanos = setup.profile().probeInterval().toNanos();
         this.timeoutNanos = setup.profile().probeTimeout().toNanos();
@@ -133,7 +121,7 @@ final class Prober {
     }
 
     void start(long nowNanos) {
-        parts.timers.set(tick, nowNanos + random.nextLong(intervalNanos));
+        parts.timers().set(tick, nowNanos + random.nextLong(intervalNanos));
     }
 
     /** Makes this member the next one to be probed. */
@@ -143,8 +131,8 @@ final class Prober {
 
     /** Cancels the current probe without a result, because this process was suspended. */
     void abandon() {
-        parts.timers.cancel(timeout);
-        parts.timers.cancel(end);
+        parts.timers().cancel(timeout);
+        parts.timers().cancel(end);
         target = null;
     }
 
@@ -158,7 +146,7 @@ final class Prober {
         if (timeout.isSet()) {
             roundTrips++;
             roundTripNanos += nowNanos - sentNanos;
-            parts.listener.onAck(probed.member(), nowNanos - sentNanos);
+            parts.outlet().answered(probed.member(), nowNanos - sentNanos);
         }
         succeed(probed);
         if (missedTick) {
@@ -192,7 +180,7 @@ final class Prober {
 
     private void tick(long nowNanos) {
         long late = (nowNanos - tick.atNanos()) % intervalNanos;
-        parts.timers.set(tick, nowNanos + intervalNanos - late);
+        parts.timers().set(tick, nowNanos + intervalNanos - late);
         missedTick = target != null;
         if (!missedTick) {
             next(nowNanos);
@@ -212,11 +200,14 @@ final class Prober {
         urgent = null;
         if (prioritized != null
                 && mayProbe(prioritized)
-                && parts.table.find(prioritized.name()) == prioritized) {
+                && parts.table().find(prioritized.name()) == prioritized) {
             return prioritized;
         }
-        return parts.table.nextToProbe(
-                nowNanos, this::mayProbe, entry -> parts.listener.forgotten(nowNanos, entry));
+        return parts.table()
+                .nextToProbe(
+                        nowNanos,
+                        this::mayProbe,
+                        entry -> changes.changed(nowNanos, new MemberForgotten(entry.member())));
     }
 
     private boolean mayProbe(Entry entry) {
@@ -226,21 +217,21 @@ final class Prober {
     private void probe(long nowNanos, Entry entry) {
         target = entry;
         incarnation = entry.incarnation();
-        probeSequence = parts.sequence.next();
+        probeSequence = parts.sequence().next();
         sentNanos = nowNanos;
         acked = false;
         ackedByStream = false;
         refused = false;
         nacksExpected = 0;
         nacks = 0;
-        parts.timers.set(timeout, nowNanos + timeoutNanos);
-        parts.timers.set(end, nowNanos + parts.awareness.scale(intervalNanos));
-        var ping = new Ping(probeSequence, entry.name(), source);
+        parts.timers().set(timeout, nowNanos + timeoutNanos);
+        parts.timers().set(end, nowNanos + awareness.scale(intervalNanos));
+        var ping = new Ping(probeSequence, entry.name(), parts.source());
         if (entry.status() == Status.ALIVE) {
-            parts.packetSender.send(entry.address(), ping);
+            parts.packetSender().send(entry.address(), ping);
         } else {
-            parts.packetSender.sendAlone(
-                    entry, ping, new Suspect(incarnation, entry.name(), ownName));
+            parts.packetSender()
+                    .sendAlone(entry, ping, new Suspect(incarnation, entry.name(), ownName));
         }
     }
 
@@ -257,15 +248,20 @@ final class Prober {
 
     private void askHelpers(Entry probed) {
         int checks = setup.profile().indirectChecks();
-        for (var helper : parts.table.choose(checks, entry -> mayHelp(entry, probed))) {
+        for (var helper : parts.table().choose(checks, entry -> mayHelp(entry, probed))) {
             boolean nacks = helper.versions().protocolMax() >= NACK_VERSION;
             if (nacks) {
                 nacksExpected++;
             }
-            parts.packetSender.send(
-                    helper.address(),
-                    new IndirectPing(
-                            probeSequence, probed.name(), probed.address(), nacks, source));
+            parts.packetSender()
+                    .send(
+                            helper.address(),
+                            new IndirectPing(
+                                    probeSequence,
+                                    probed.name(),
+                                    probed.address(),
+                                    nacks,
+                                    parts.source()));
         }
     }
 
@@ -277,32 +273,33 @@ final class Prober {
         long pingSequence = probeSequence;
         long suspectIncarnation = incarnation;
         long minWaitNanos = setup.profile().quickEvidence() ? EVIDENCE_NANOS : 1;
-        parts.streams.open(
-                probed.address(),
-                new Ping(pingSequence, probed.name(), source),
-                Math.max(end.atNanos(), nowNanos + minWaitNanos),
-                new Streams.StreamCallback() {
-                    @Override
-                    public void onAck(long nowNanos, StreamMessage response) {
-                        if (pingSequence == probeSequence
-                                && response instanceof Ack ack
-                                && ack.sequence() == pingSequence) {
-                            ackedByStream = true;
-                        }
-                    }
+        parts.streams()
+                .open(
+                        probed.address(),
+                        new Ping(pingSequence, probed.name(), parts.source()),
+                        Math.max(end.atNanos(), nowNanos + minWaitNanos),
+                        new Streams.StreamCallback() {
+                            @Override
+                            public void onAck(long nowNanos, StreamMessage response) {
+                                if (pingSequence == probeSequence
+                                        && response instanceof Ack ack
+                                        && ack.sequence() == pingSequence) {
+                                    ackedByStream = true;
+                                }
+                            }
 
-                    @Override
-                    public void failed(long nowNanos, StreamFailure why) {
-                        if (why != StreamFailure.REFUSED) {
-                            return;
-                        }
-                        if (target == probed && pingSequence == probeSequence) {
-                            refused(nowNanos);
-                        } else {
-                            refusedLate(nowNanos, probed, suspectIncarnation);
-                        }
-                    }
-                });
+                            @Override
+                            public void failed(long nowNanos, StreamFailure why) {
+                                if (why != StreamFailure.REFUSED) {
+                                    return;
+                                }
+                                if (target == probed && pingSequence == probeSequence) {
+                                    refused(nowNanos);
+                                } else {
+                                    refusedLate(nowNanos, probed, suspectIncarnation);
+                                }
+                            }
+                        });
     }
 
     /**
@@ -313,7 +310,7 @@ final class Prober {
         refused = true;
         if (end.isSet() && setup.profile().quickEvidence()) {
             long early = sentNanos + untilNacksNanos;
-            parts.timers.set(end, Math.min(end.atNanos(), Math.max(nowNanos, early)));
+            parts.timers().set(end, Math.min(end.atNanos(), Math.max(nowNanos, early)));
         }
     }
 
@@ -334,7 +331,7 @@ final class Prober {
             return;
         }
         if (ackedByStream) {
-            parts.listener.onlyByStream(probed.member());
+            parts.outlet().noticed(new DatagramsBlocked(probed.member()));
             succeed(probed);
         } else {
             fail(nowNanos, probed);
@@ -350,16 +347,16 @@ final class Prober {
             probed.refusesThoughAlive = true;
         }
         probed.refusals = 0;
-        parts.awareness.improve();
+        awareness.improve();
         abandon();
     }
 
     private void fail(long nowNanos, Entry probed) {
         probes++;
         failures++;
-        parts.awareness.worsen(nacksExpected > 0 ? nacksExpected - nacks : 1);
+        awareness.worsen(nacksExpected > 0 ? nacksExpected - nacks : 1);
         abandon();
-        parts.rules.suspect(nowNanos, new Suspect(incarnation, probed.name(), ownName));
+        parts.rules().suspect(nowNanos, new Suspect(incarnation, probed.name(), ownName));
         if (refused) {
             probed.refusals++;
         }
@@ -373,7 +370,7 @@ final class Prober {
             return;
         }
         if (probed.refusals >= REFUSALS_NEEDED) {
-            parts.rules.dead(nowNanos, new Dead(suspectIncarnation, probed.name(), ownName));
+            parts.rules().dead(nowNanos, new Dead(suspectIncarnation, probed.name(), ownName));
         } else {
             urgent = probed;
         }

@@ -50,7 +50,8 @@ final class Reconnector {
 
     private static final long FORGOTTEN_NANOS = Duration.ofDays(3).toNanos();
 
-    private final Parts parts;
+    private final SharedParts parts;
+    private final Exchanges exchanges;
     private final RandomGenerator random;
     private final Address ownAddress;
     private final long intervalNanos;
@@ -59,9 +60,6 @@ final class Reconnector {
 
     private final Map<Address, FormerMember> absent = new LinkedHashMap<>();
     private List<Address> seeds = List.of();
-
-    /** The collaborators of this class. */
-    record Parts(MemberTable table, StateRules rules, Exchanges exchanges, Timers timers) {}
 
     /** The address of a former member. */
     private static final class FormerMember {
@@ -78,8 +76,9 @@ final class Reconnector {
         }
     }
 
-    Reconnector(Setup setup, Parts parts, RandomGenerator random) {
+    Reconnector(Setup setup, SharedParts parts, Exchanges exchanges, RandomGenerator random) {
         this.parts = parts;
+        this.exchanges = exchanges;
         this.random = random;
         this.ownAddress = setup.self().address();
         this.intervalNanos = setup.profile().reunionInterval().toNanos();
@@ -87,7 +86,7 @@ final class Reconnector {
     }
 
     void start(long nowNanos) {
-        parts.timers.set(timer, nowNanos + random.nextLong(intervalNanos) + 1);
+        parts.timers().set(timer, nowNanos + random.nextLong(intervalNanos) + 1);
     }
 
     /** Replaces the seed addresses, at which members are expected. */
@@ -122,7 +121,7 @@ final class Reconnector {
         }
         if (!address.equals(ownAddress)) {
             absent.put(address, new FormerMember(member.name(), nowNanos, left));
-            parts.timers.set(timer, Math.min(timer.atNanos(), nextNanos(nowNanos)));
+            parts.timers().set(timer, Math.min(timer.atNanos(), nextNanos(nowNanos)));
         }
     }
 
@@ -152,18 +151,18 @@ final class Reconnector {
     }
 
     private boolean isPresent(Address seed) {
-        var entry = parts.table.at(seed);
+        var entry = parts.table().at(seed);
         return seed.equals(ownAddress) || (entry != null && entry.isPresent());
     }
 
     private void reconnect(long nowNanos) {
-        parts.timers.set(timer, nextNanos(nowNanos));
-        if (parts.rules.isLeaving()) {
+        parts.timers().set(timer, nextNanos(nowNanos));
+        if (parts.rules().isLeaving()) {
             return;
         }
-        if (nowNanos - 2 * intervalNanos < parts.rules.conflictOnSelfNanos()) {
+        if (nowNanos - 2 * intervalNanos < parts.rules().conflictOnSelfNanos()) {
             // Another node has recently claimed this node's name; the claim may be gone by now.
-            parts.exchanges.exchangeWithRandomMember(nowNanos);
+            exchanges.exchangeWithRandomMember(nowNanos);
         }
         absent.values().removeIf(former -> nowNanos - former.sinceNanos > FORGOTTEN_NANOS);
         var restarting = restarting(nowNanos);
@@ -181,7 +180,7 @@ final class Reconnector {
         for (int i = 0; i < count && !candidates.isEmpty(); i++) {
             var address = candidates.remove(random.nextInt(candidates.size()));
             tried(nowNanos, address);
-            parts.exchanges.join(nowNanos, address);
+            exchanges.join(nowNanos, address);
         }
     }
 
@@ -202,7 +201,7 @@ final class Reconnector {
     }
 
     private boolean itIsMyTurn() {
-        return random.nextInt(Math.max(1, parts.table.present())) < FULL_RATE_MEMBERS;
+        return random.nextInt(Math.max(1, parts.table().present())) < FULL_RATE_MEMBERS;
     }
 
     private void tried(long nowNanos, Address address) {

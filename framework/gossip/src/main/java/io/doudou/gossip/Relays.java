@@ -7,7 +7,6 @@ import io.doudou.gossip.wire.Bytes;
 import io.doudou.gossip.wire.IndirectPing;
 import io.doudou.gossip.wire.Nack;
 import io.doudou.gossip.wire.Ping;
-import io.doudou.gossip.wire.Source;
 
 import java.util.HashMap;
 import java.util.Map;
@@ -15,10 +14,7 @@ import java.util.Map;
 /** Pings members on behalf of others that could not reach them. */
 final class Relays {
 
-    private final PacketSender packetSender;
-    private final Timers timers;
-    private final Sequence sequence;
-    private final Source source;
+    private final SharedParts parts;
     private final int relaysMax;
     private final long timeoutNanos;
     private final Map<Long, Relay> pending = new HashMap<>();
@@ -33,16 +29,8 @@ final class Relays {
     /**
      * @param source where responses to these pings go
      */
-    Relays(
-            Setup setup,
-            PacketSender packetSender,
-            Timers timers,
-            Sequence sequence,
-            Source source) {
-        this.packetSender = packetSender;
-        this.timers = timers;
-        this.sequence = sequence;
-        this.source = source;
+    Relays(Setup setup, SharedParts parts) {
+        this.parts = parts;
         this.relaysMax = setup.limits().relaysMax();
         this.timeoutNanos = setup.profile().probeTimeout().toNanos();
     }
@@ -54,11 +42,11 @@ final class Relays {
         if (pending.size() >= relaysMax) {
             return;
         }
-        long pingSequence = sequence.next();
+        long pingSequence = parts.sequence().next();
         var timeout = new Timer(now -> onTimeout(pingSequence, request.nackWanted()));
         pending.put(pingSequence, new Relay(requester, request.sequence(), timeout));
-        timers.set(timeout, nowNanos + timeoutNanos);
-        packetSender.send(target, new Ping(pingSequence, request.node(), source));
+        parts.timers().set(timeout, nowNanos + timeoutNanos);
+        parts.packetSender().send(target, new Ping(pingSequence, request.node(), parts.source()));
     }
 
     /** Handles a response; returns whether it belongs to such a ping. */
@@ -67,15 +55,15 @@ final class Relays {
         if (relay == null) {
             return false;
         }
-        timers.cancel(relay.timeout);
-        packetSender.send(relay.requester, new Ack(relay.sequence, Bytes.NIL));
+        parts.timers().cancel(relay.timeout);
+        parts.packetSender().send(relay.requester, new Ack(relay.sequence, Bytes.NIL));
         return true;
     }
 
     private void onTimeout(long pingSequence, boolean nackWanted) {
         var relay = pending.remove(pingSequence);
         if (relay != null && nackWanted) {
-            packetSender.send(relay.requester, new Nack(relay.sequence));
+            parts.packetSender().send(relay.requester, new Nack(relay.sequence));
         }
     }
 }
