@@ -103,7 +103,7 @@ final class AcceptedConnection implements Connection {
         }
         phase = Phase.WRITING;
         deadlineNanos = nowNanos + connections.timeoutNanos();
-        pipe.queue(connections.sealReply(message.get()));
+        pipe.queue(connections.codec().sealReply(message.get()));
         write(nowNanos);
     }
 
@@ -132,7 +132,7 @@ final class AcceptedConnection implements Connection {
     }
 
     @Override
-    public void expire(long nowNanos) {
+    public void expire() {
         switch (phase) {
             case SILENT -> connections.drop(this, Drop.STREAM_SILENT);
             case READING, WRITING -> connections.drop(this, Drop.STREAM_SLOW);
@@ -141,7 +141,7 @@ final class AcceptedConnection implements Connection {
     }
 
     @Override
-    public void onFailure(IOException why, long nowNanos) {
+    public void onFailure(IOException why) {
         if (phase == Phase.DRAINING) {
             connections.end(this);
         } else {

@@ -21,7 +21,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 
 /**
  * A member of a gossip cluster: this process, connected to the others. Thread-safe.
@@ -76,7 +75,7 @@ public final class Cluster implements AutoCloseable {
 
     /** This node, as others see it. */
     public Member self() {
-        return query(Membership::self);
+        return call(() -> driver.membership().self());
     }
 
     /** The advertised host, as configured or detected. */
@@ -129,8 +128,7 @@ public final class Cluster implements AutoCloseable {
     }
 
     private boolean hasOthers() {
-        return members().stream()
-                .anyMatch(one -> one.isPresent() && !one.name().equals(driver.name()));
+        return !driver.changes().others().isEmpty();
     }
 
     /** Waits until a join succeeded; returns false on timeout. */
@@ -270,10 +268,6 @@ public final class Cluster implements AutoCloseable {
 
     private void act(Runnable action) {
         call(Executors.callable(action));
-    }
-
-    private <T> T query(Function<Membership, T> query) {
-        return call(() -> query.apply(driver.membership()));
     }
 
     /** Runs a task on the event loop, and waits for it. */

@@ -12,10 +12,10 @@ sealed interface Connection permits AcceptedConnection, OpenedConnection {
     long deadlineNanos();
 
     /** Called when the deadline has passed. */
-    void expire(long nowNanos);
+    void expire();
 
     /** Called when the connection broke. */
-    void onFailure(IOException why, long nowNanos);
+    void onFailure(IOException why);
 
     /** The buffered bytes of its incomplete message. */
     int heldBytes();

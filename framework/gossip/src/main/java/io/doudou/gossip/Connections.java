@@ -3,7 +3,6 @@ package io.doudou.gossip;
 import io.doudou.gossip.wire.Refusal;
 import io.doudou.gossip.wire.StreamCodec;
 import io.doudou.gossip.wire.StreamMessage;
-import io.doudou.gossip.wire.StreamReader;
 
 import java.io.IOException;
 import java.net.InetAddress;
@@ -178,11 +177,11 @@ final class Connections {
             connection.ready(nowNanos);
             earliestNanos = Math.min(earliestNanos, connection.deadlineNanos());
         } catch (IOException e) {
-            connection.onFailure(e, nowNanos);
+            connection.onFailure(e);
         } catch (RuntimeException | Error defect) {
             // Otherwise its message would be handled again with the next bytes.
             if (open.contains(connection)) {
-                connection.onFailure(new IOException(defect), nowNanos);
+                connection.onFailure(new IOException(defect));
             }
             throw defect;
         }
@@ -210,7 +209,7 @@ final class Connections {
         }
         for (var connection : new ArrayList<>(open)) {
             if (connection.deadlineNanos() <= nowNanos) {
-                connection.expire(nowNanos);
+                connection.expire();
             }
         }
         earliestNanos =
@@ -226,22 +225,14 @@ final class Connections {
         receiver.refused(from, why);
     }
 
-    StreamReader replyReader() {
-        return codec.replyReader();
-    }
-
-    byte[] sealRequest(StreamMessage message) {
-        return codec.sealRequest(message);
-    }
-
-    byte[] sealReply(StreamMessage message) {
-        return codec.sealReply(message);
+    StreamCodec codec() {
+        return codec;
     }
 
     void drop(Connection connection, Drop why) {
         drops.count(why);
         if (connection instanceof OpenedConnection opened) {
-            opened.onFailure(new IOException("dropped"), 0);
+            opened.onFailure(new IOException("dropped"));
         } else {
             end(connection);
         }

@@ -3,8 +3,8 @@ package io.doudou.gossip;
 import io.doudou.api.Internal;
 import io.doudou.gossip.wire.Key;
 import io.doudou.gossip.wire.KeyRing;
+import io.doudou.plugin.PluginOptions;
 
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -43,9 +43,6 @@ public final class Keys {
     }
 
     private static List<String> parts(String list) {
-        return Arrays.stream(list.split(","))
-                .map(String::strip)
-                .filter(part -> !part.isEmpty())
-                .toList();
+        return PluginOptions.list(list).stream().filter(part -> !part.isEmpty()).toList();
     }
 }

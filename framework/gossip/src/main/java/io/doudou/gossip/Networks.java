@@ -1,5 +1,7 @@
 package io.doudou.gossip;
 
+import io.doudou.plugin.PluginOptions;
+
 import java.net.InetAddress;
 import java.util.Arrays;
 import java.util.List;
@@ -29,8 +31,7 @@ final class Networks {
      */
     static Networks of(String list) {
         return new Networks(
-                Arrays.stream(list.split(","))
-                        .map(String::strip)
+                PluginOptions.list(list).stream()
                         .filter(part -> !part.isEmpty())
                         .map(Network::of)
                         .toList());

@@ -54,11 +54,11 @@ final class OpenedConnection implements Connection {
         this.connections = connections;
         this.to = to;
         this.pipe = pipe;
-        this.reader = connections.replyReader();
+        this.reader = connections.codec().replyReader();
         this.expectsResponse = !(message instanceof UserMessage);
         this.deadlineNanos = deadlineNanos;
         this.callback = callback;
-        pipe.queue(connections.sealRequest(message));
+        pipe.queue(connections.codec().sealRequest(message));
     }
 
     @Override
@@ -122,12 +122,12 @@ final class OpenedConnection implements Connection {
     }
 
     @Override
-    public void expire(long nowNanos) {
+    public void expire() {
         fail(StreamFailure.TIMED_OUT);
     }
 
     @Override
-    public void onFailure(IOException why, long nowNanos) {
+    public void onFailure(IOException why) {
         if (phase != Phase.CONNECTING) {
             fail(StreamFailure.CLOSED);
         } else {

@@ -1,6 +1,7 @@
 package io.doudou.gossip;
 
-import java.util.Arrays;
+import io.doudou.plugin.PluginOptions;
+
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -32,8 +33,7 @@ record Seeds(List<Seed> list) {
      */
     static Seeds of(String list) {
         return new Seeds(
-                Arrays.stream(list.split(","))
-                        .map(String::strip)
+                PluginOptions.list(list).stream()
                         .filter(part -> !part.isEmpty())
                         .map(Seeds::seed)
                         .distinct()

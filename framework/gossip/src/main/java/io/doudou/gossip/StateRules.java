@@ -466,7 +466,7 @@ final class StateRules {
         }
         gossip(dead.node(), dead, spread);
         entry.incarnation(dead.incarnation());
-        boolean left = dead.from().equals(dead.node());
+        boolean left = dead.isLeave();
         parts.table.status(entry, left ? Status.LEFT : Status.DEAD, nowNanos);
         var member = entry.member();
         parts.changes.changed(nowNanos, left ? new MemberLeft(member) : new MemberDied(member));

@@ -1,8 +1,8 @@
 package io.doudou.mdns;
 
 import io.doudou.mdns.wire.DnsNames;
+import io.doudou.plugin.PluginOptions;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,8 +19,7 @@ record Domains(List<String> names) {
     /** Parses a list; the trailing dot of a domain is optional. */
     static Domains of(String list) {
         return new Domains(
-                Arrays.stream(list.split(","))
-                        .map(String::strip)
+                PluginOptions.list(list).stream()
                         .filter(name -> !name.isEmpty())
                         .map(name -> name.endsWith(".") ? name : name + ".")
                         .distinct()

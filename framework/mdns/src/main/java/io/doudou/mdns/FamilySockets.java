@@ -125,7 +125,7 @@ final class FamilySockets implements AutoCloseable {
 
     /** Sends a response to an address of this family. */
     void reply(byte[] packet, InetSocketAddress to) {
-        if (to.getAddress().getAddress().length != loopback.getAddress().length) {
+        if (!isOfThisFamily(to.getAddress())) {
             return;
         }
         try {

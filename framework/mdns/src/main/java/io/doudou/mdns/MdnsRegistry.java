@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
@@ -60,8 +61,6 @@ public final class MdnsRegistry implements Registry {
      * announces itself.
      */
     private static final Duration ABSENT = Duration.ofSeconds(1);
-
-    private static final int NANOS_PER_MILLI = 1_000_000;
 
     private final Settings settings;
     private final Ticker ticker;
@@ -271,10 +270,9 @@ public final class MdnsRegistry implements Registry {
         return now - began >= BUSY_WAITS * waitNanos;
     }
 
-    @SuppressWarnings("WaitNotInLoop") // The caller loops.
     private void pause(long nanos) {
         try {
-            wait(nanos / NANOS_PER_MILLI, (int) (nanos % NANOS_PER_MILLI));
+            TimeUnit.NANOSECONDS.timedWait(this, nanos);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             throw new Cancelled(

@@ -2,6 +2,7 @@ package io.doudou.gossip.wire;
 
 import io.doudou.api.Internal;
 
+import java.nio.ByteBuffer;
 import java.util.random.RandomGenerator;
 
 /**
@@ -108,12 +109,9 @@ public final class StreamCodec {
 
     /** The header of an encrypted frame, which is authenticated with it. */
     private static byte[] frameHeader(int length) {
-        return new byte[] {
-            Type.ENCRYPTED,
-            (byte) (length >>> 24),
-            (byte) (length >>> 16),
-            (byte) (length >>> 8),
-            (byte) length
-        };
+        return ByteBuffer.allocate(1 + Integer.BYTES)
+                .put((byte) Type.ENCRYPTED)
+                .putInt(length)
+                .array();
     }
 }
