@@ -20,11 +20,6 @@ import java.util.Optional;
 /** Converts messages to and from stream entries, whose headers are a JSON object. */
 final class MessageEncoding {
 
-    private static final JsonCodec<Map<String, String>> CODEC =
-            JsonCodec.of(
-                    in -> in.map(JsonReader::string),
-                    (out, map) -> out.map(map, JsonWriter::value));
-
     private static final Map<String, String> JSON =
             Map.of(Message.CONTENT_TYPE, "application/json");
 
@@ -37,7 +32,7 @@ final class MessageEncoding {
      */
     static NewMessage write(Message message, boolean isForeign) {
         var stored = isForeign ? message : StoredMessages.toStore(message);
-        return new NewMessage(JsonWriter.write(CODEC, stored.header()), stored.body());
+        return new NewMessage(JsonWriter.write(JsonCodec.TEXTS, stored.header()), stored.body());
     }
 
     /**
@@ -70,7 +65,7 @@ final class MessageEncoding {
 
     private static Optional<Message> message(byte[] header, byte[] body) {
         var problems = new Problems();
-        var headers = JsonReader.read(header, "header", CODEC, problems);
+        var headers = JsonReader.read(header, "header", JsonCodec.TEXTS, problems);
         return problems.count() > 0 ? Optional.empty() : message(headers, body);
     }
 
@@ -93,7 +88,7 @@ final class MessageEncoding {
             object.put(new String(fields.get(i), UTF_8), new String(fields.get(i + 1), UTF_8));
         }
         return 2 * object.size() == fields.size()
-                ? message(JSON, JsonWriter.write(CODEC, object))
+                ? message(JSON, JsonWriter.write(JsonCodec.TEXTS, object))
                 : Optional.empty();
     }
 

@@ -97,33 +97,24 @@ public final class EntryList {
 
     /** All entries by field name. */
     public Map<String, Entry> read() {
-        var details = new HashMap<String, String>();
         if (isStrict()) {
-            return entries(redis.execute(Command.of("HGETALL", key)), details);
+            return entries(redis.execute(Command.of("HGETALL", key)), Map.of());
         }
         // Details first: an entry that is added in between lacks its details until the
         // next reading.
         var replies =
                 redis.execute(List.of(Command.of("HGETALL", meta()), Command.of("HGETALL", key)));
-        pairs(replies.getFirst(), details);
-        return entries(replies.getLast(), details);
+        return entries(replies.getLast(), replies.getFirst().map());
     }
 
-    private static Map<String, Entry> entries(Reply reply, Map<String, String> details) {
-        var urls = new HashMap<String, String>();
-        pairs(reply, urls);
+    private static Map<String, Entry> entries(Reply urls, Map<String, Reply> details) {
         var entries = new HashMap<String, Entry>();
-        urls.forEach(
-                (field, url) ->
-                        entries.put(field, new Entry(field, url, details.getOrDefault(field, ""))));
-        return entries;
-    }
-
-    private static void pairs(Reply reply, Map<String, String> into) {
-        var list = reply.list();
-        for (int i = 0; i + 1 < list.size(); i += 2) {
-            into.put(list.get(i).text(), list.get(i + 1).text());
+        for (var url : urls.map().entrySet()) {
+            var field = url.getKey();
+            var json = details.containsKey(field) ? details.get(field).text() : "";
+            entries.put(field, new Entry(field, url.getValue().text(), json));
         }
+        return entries;
     }
 
     /** Adds an entry; false when its name is taken. */

@@ -4,6 +4,7 @@ import io.doudou.api.Api;
 import io.doudou.option.Option;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -144,43 +145,11 @@ public final class RedisOptions {
 
     /** The options that the registry reads. */
     public static final List<Option<?>> REGISTRY =
-            List.of(
-                    ADDRESS,
-                    SENTINELS,
-                    SENTINEL_PRIMARY,
-                    SENTINEL_PASSWORD,
-                    USER,
-                    PASSWORD,
-                    DATABASE,
-                    TLS,
-                    TRUST,
-                    TLS_CERTIFICATE,
-                    TLS_KEY,
-                    TIMEOUT,
-                    KEY,
-                    LIST,
-                    REFRESH,
-                    REQUIRED);
+            withConnectionOptions(KEY, LIST, REFRESH, REQUIRED);
 
     /** The options that the broker reads. */
     public static final List<Option<?>> BROKER =
-            List.of(
-                    ADDRESS,
-                    SENTINELS,
-                    SENTINEL_PRIMARY,
-                    SENTINEL_PASSWORD,
-                    USER,
-                    PASSWORD,
-                    DATABASE,
-                    TLS,
-                    TRUST,
-                    TLS_CERTIFICATE,
-                    TLS_KEY,
-                    TIMEOUT,
-                    TAKEOVER,
-                    KEPT,
-                    STREAMS,
-                    REQUIRED);
+            withConnectionOptions(TAKEOVER, KEPT, STREAMS, REQUIRED);
 
     /** Whether list entries expire. */
     public enum ListMode {
@@ -191,4 +160,24 @@ public final class RedisOptions {
     }
 
     private RedisOptions() {}
+
+    private static List<Option<?>> withConnectionOptions(Option<?>... own) {
+        var all =
+                new ArrayList<Option<?>>(
+                        List.of(
+                                ADDRESS,
+                                SENTINELS,
+                                SENTINEL_PRIMARY,
+                                SENTINEL_PASSWORD,
+                                USER,
+                                PASSWORD,
+                                DATABASE,
+                                TLS,
+                                TRUST,
+                                TLS_CERTIFICATE,
+                                TLS_KEY,
+                                TIMEOUT));
+        all.addAll(List.of(own));
+        return List.copyOf(all);
+    }
 }

@@ -14,7 +14,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -270,8 +269,7 @@ public final class TopicStream {
         if (!pending(member).handOver()) {
             deleteConsumer(member.group(), member.name());
         }
-        var others =
-                maps(redis.execute(Command.of("XINFO", "CONSUMERS", stream(), member.group())));
+        var others = consumers(member.group());
         if (others.stream()
                 .filter(other -> !text(other, "name").equals(member.name()))
                 .noneMatch(other -> idle(other).compareTo(ACTIVE_WITHIN) < 0)) {
@@ -296,12 +294,12 @@ public final class TopicStream {
      * without a queue, and no longer lets abandoned queues limit publishers.
      */
     public void sweep(Member own, Duration absence) {
-        for (var group : maps(redis.execute(Command.of("XINFO", "GROUPS", stream())))) {
+        for (var group : groups()) {
             var name = text(group, "name");
             if (isForeign() && !name.startsWith(SINGLE) && !name.equals(own.group())) {
                 continue;
             }
-            var members = maps(redis.execute(Command.of("XINFO", "CONSUMERS", stream(), name)));
+            var members = consumers(name);
             var isAbandoned =
                     members.stream().allMatch(member -> idle(member).compareTo(absence) >= 0);
             if (isAbandoned && name.startsWith(SINGLE)) {
@@ -318,7 +316,7 @@ public final class TopicStream {
 
     /** The queues whose members have all left or fallen silent. */
     public List<SubscriptionOptions> unservedQueues() {
-        return maps(redis.execute(Command.of("XINFO", "GROUPS", stream()))).stream()
+        return groups().stream()
                 .map(group -> text(group, "name"))
                 .filter(name -> !name.startsWith(SINGLE) && !isServed(name))
                 .map(TopicStream::queueOf)
@@ -333,8 +331,7 @@ public final class TopicStream {
 
     /** Whether a group has a member that sends heartbeats. */
     private boolean isServed(String group) {
-        return maps(redis.execute(Command.of("XINFO", "CONSUMERS", stream(), group))).stream()
-                .anyMatch(member -> idle(member).compareTo(silence) < 0);
+        return consumers(group).stream().anyMatch(member -> idle(member).compareTo(silence) < 0);
     }
 
     /** Deletes a member without pending messages; those would be deleted with it. */
@@ -352,17 +349,14 @@ public final class TopicStream {
         return value == null ? "" : value.text();
     }
 
-    private static List<Map<String, Reply>> maps(Reply reply) {
-        return reply.list().stream().map(TopicStream::map).toList();
+    private List<Map<String, Reply>> groups() {
+        var reply = redis.execute(Command.of("XINFO", "GROUPS", stream()));
+        return reply.list().stream().map(Reply::map).toList();
     }
 
-    private static Map<String, Reply> map(Reply reply) {
-        var list = reply.list();
-        var map = new HashMap<String, Reply>();
-        for (int i = 0; i + 1 < list.size(); i += 2) {
-            map.put(list.get(i).text(), list.get(i + 1));
-        }
-        return map;
+    private List<Map<String, Reply>> consumers(String group) {
+        var reply = redis.execute(Command.of("XINFO", "CONSUMERS", stream(), group));
+        return reply.list().stream().map(Reply::map).toList();
     }
 
     /** The key of the stream. */

@@ -50,18 +50,10 @@ public final class Connection implements AutoCloseable {
      * @throws Refusal when the server rejects the login
      */
     static Connection open(Server server, Address address) throws IOException {
-        var opened = server.open(address);
-        var connection = new Connection(server, address, opened.socket());
+        var connection = new Connection(server, address, server.connect(address));
         try {
-            var commands = new ArrayList<Command>();
-            if (!opened.password().isEmpty()) {
-                commands.add(login(opened));
-            }
-            if (opened.database() > 0) {
-                commands.add(Command.of("SELECT").add(opened.database()));
-            }
-            commands.add(Command.of("PING"));
-            connection.requireAll(commands, connection.execute(commands));
+            var commands = handshake(server, address);
+            requireAll(server, commands, connection.execute(commands));
             return connection;
         } catch (IOException | RuntimeException failure) {
             connection.close();
@@ -69,11 +61,24 @@ public final class Connection implements AutoCloseable {
         }
     }
 
-    private static Command login(Server.Opened opened) {
-        var login = Command.of("AUTH");
-        return opened.user().isEmpty()
-                ? login.add(opened.password())
-                : login.add(opened.user()).add(opened.password());
+    /** Credentials in an address take precedence over the settings. */
+    private static List<Command> handshake(Server server, Address address) {
+        var commands = new ArrayList<Command>();
+        if (!address.password().isEmpty()) {
+            commands.add(login(address.user(), address.password()));
+        } else if (!server.password().isEmpty()) {
+            commands.add(login(server.user(), server.password()));
+        }
+        var database = address.database() > 0 ? address.database() : server.database();
+        if (database > 0) {
+            commands.add(Command.of("SELECT").add(database));
+        }
+        commands.add(Command.of("PING"));
+        return commands;
+    }
+
+    private static Command login(String user, String password) {
+        return user.isEmpty() ? Command.of("AUTH", password) : Command.of("AUTH", user, password);
     }
 
     /** Like {@link #open}, but empty when the server is a replica. */
@@ -93,13 +98,8 @@ public final class Connection implements AutoCloseable {
     /** Asks with HELLO, which every user may send, unlike ROLE and INFO. */
     private boolean isReplica() throws IOException {
         var reply = execute(List.of(Command.of("HELLO", "2"))).getFirst();
-        var facts = reply instanceof Reply.ArrayReply ? reply.list() : List.<Reply>of();
-        for (int i = 0; i + 1 < facts.size(); i += 2) {
-            if (facts.get(i).text().equals("role")) {
-                return facts.get(i + 1).text().equals("replica");
-            }
-        }
-        return false;
+        var role = reply instanceof Reply.ArrayReply ? reply.map().get("role") : null;
+        return role != null && role.text().equals("replica");
     }
 
     Address address() {
@@ -200,7 +200,7 @@ public final class Connection implements AutoCloseable {
     }
 
     /** Throws the first error reply. */
-    private void requireAll(List<Command> commands, List<Reply> replies) {
+    static void requireAll(Server server, List<Command> commands, List<Reply> replies) {
         for (int i = 0; i < replies.size(); i++) {
             require(server, commands.get(i).name(), replies.get(i));
         }

@@ -62,9 +62,7 @@ public final class Redis implements AutoCloseable {
     /** Sends commands together and returns the replies; the first error reply is thrown. */
     public List<Reply> execute(List<Command> commands) {
         var replies = send(commands);
-        for (int i = 0; i < replies.size(); i++) {
-            require(commands.get(i).name(), replies.get(i));
-        }
+        Connection.requireAll(server, commands, replies);
         return replies;
     }
 

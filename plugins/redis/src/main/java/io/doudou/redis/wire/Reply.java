@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.fault.Malformed;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /**
  * A reply of the server. The methods convert it to the expected type, and throw when it has another
@@ -73,6 +75,16 @@ public sealed interface Reply {
             case NilReply _ -> List.of();
             case Bulk _, IntegerReply _, Failure _ -> throw unexpected("a list");
         };
+    }
+
+    /** Reads a list of alternating names and values. */
+    default Map<String, Reply> map() {
+        var list = list();
+        var map = new HashMap<String, Reply>();
+        for (int i = 0; i + 1 < list.size(); i += 2) {
+            map.put(list.get(i).text(), list.get(i + 1));
+        }
+        return map;
     }
 
     private Malformed unexpected(String wanted) {

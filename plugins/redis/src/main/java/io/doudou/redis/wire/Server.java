@@ -107,28 +107,8 @@ public record Server(
         return addresses.stream().map(Address::toString).collect(Collectors.joining(", "));
     }
 
-    /**
-     * A new connection that is not logged in yet, and the credentials for it.
-     *
-     * @param user empty for the default user
-     * @param password empty for none
-     */
-    record Opened(Socket socket, String user, String password, int database) {}
-
     /** Opens a connection. Host names are resolved each time, because servers move. */
-    Opened open(Address address) throws IOException {
-        return opened(address, connect(address));
-    }
-
-    /** Credentials in an address take precedence over the settings. */
-    private Opened opened(Address address, Socket socket) {
-        var chosen = address.database() > 0 ? address.database() : database;
-        return address.password().isEmpty()
-                ? new Opened(socket, user, password, chosen)
-                : new Opened(socket, address.user(), address.password(), chosen);
-    }
-
-    private Socket connect(Address address) throws IOException {
+    Socket connect(Address address) throws IOException {
         var socket = new Socket();
         try {
             socket.setOption(StandardSocketOptions.TCP_NODELAY, true);
