@@ -79,32 +79,7 @@ final class CoreClient implements Carrier {
                                                 ? exact(name)
                                                 : Subjects.name(name));
         var connection = link.connection();
-        var dispatcher =
-                new Dispatcher(
-                        office,
-                        spec.topic(),
-                        spec.receiver(),
-                        spec.terms(),
-                        DeadLetterStore.inMemory());
-        var waiting = new CoreMessageBuffer(spec.topic(), spec.terms().waitingMax(), budget);
-        var interest =
-                new SubjectSubscription.Interest(List.of(Subjects.of(spec.topic())), queue, -1, -1);
-        var listening = link.listen(interest, waiting::add);
-        var delivering =
-                link.workers()
-                        .create(
-                                "nats-subscription-" + spec.topic(),
-                                () -> deliver(waiting, dispatcher, spec));
-        delivering.start();
-        var subscription =
-                new CoreSubscription(
-                        link,
-                        listening,
-                        waiting,
-                        delivering,
-                        dispatcher,
-                        spec,
-                        new AtomicBoolean());
+        var subscription = new CoreSubscription(spec, queue);
         try {
             flush(connection, spec.topic());
             return subscription;
@@ -169,15 +144,31 @@ final class CoreClient implements Carrier {
     }
 
     /** A subscription without acknowledgements. */
-    private record CoreSubscription(
-            ServerConnection link,
-            SubjectSubscription listening,
-            CoreMessageBuffer waiting,
-            Worker delivering,
-            Dispatcher dispatcher,
-            Wish spec,
-            AtomicBoolean closed)
-            implements Subscription {
+    private final class CoreSubscription implements Subscription {
+
+        private final Wish spec;
+        private final Dispatcher dispatcher;
+        private final CoreMessageBuffer waiting;
+        private final SubjectSubscription listening;
+        private final Worker delivering;
+        private final AtomicBoolean closed = new AtomicBoolean();
+
+        CoreSubscription(Wish spec, Optional<String> queue) {
+            var topic = spec.topic();
+            var store = DeadLetterStore.inMemory();
+            this.spec = spec;
+            this.dispatcher = new Dispatcher(office, topic, spec.receiver(), spec.terms(), store);
+            this.waiting = new CoreMessageBuffer(topic, spec.terms().waitingMax(), budget);
+            var interest =
+                    new SubjectSubscription.Interest(List.of(Subjects.of(topic)), queue, -1, -1);
+            this.listening = link.listen(interest, waiting::add);
+            this.delivering =
+                    link.workers()
+                            .create(
+                                    "nats-subscription-" + topic,
+                                    () -> deliver(waiting, dispatcher, spec));
+            delivering.start();
+        }
 
         @Override
         public String topic() {
@@ -205,16 +196,6 @@ final class CoreClient implements Carrier {
                 waiting.close();
                 spec.whenClosed().accept(this);
             }
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return this == other;
-        }
-
-        @Override
-        public int hashCode() {
-            return System.identityHashCode(this);
         }
     }
 }
