@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.locks.ReentrantLock;
 
 /** Stores the dead letters of a queue in another RabbitMQ queue. Thread-safe. */
@@ -99,9 +98,7 @@ final class DeadLetterQueue implements DeadLetterStore {
     }
 
     private void add(BasicProperties properties, byte[] body) {
-        var headers =
-                new HashMap<String, Object>(
-                        Objects.requireNonNullElse(properties.getHeaders(), Map.of()));
+        var headers = new HashMap<>(MessageEncoding.headers(properties));
         headers.put(DeadLetterExchanges.STORE, name);
         var addressed = properties.builder().headers(headers).build();
         translated(

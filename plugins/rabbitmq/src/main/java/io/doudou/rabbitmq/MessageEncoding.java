@@ -294,7 +294,7 @@ final class MessageEncoding {
         return result;
     }
 
-    private static Map<String, Object> headers(BasicProperties properties) {
+    static Map<String, Object> headers(BasicProperties properties) {
         return Objects.requireNonNullElse(properties.getHeaders(), Map.of());
     }
 

@@ -57,8 +57,7 @@ final class QueueSubscription implements Subscription {
     private final Dispatcher dispatcher;
     private final Worker worker;
     private final Reception reception;
-    private final AtomicBoolean closed = new AtomicBoolean();
-    private volatile boolean closing;
+    private final AtomicBoolean closing = new AtomicBoolean();
     private volatile @Nullable Arrivals arrivals;
 
     // Confined to the worker once it has started.
@@ -114,7 +113,7 @@ final class QueueSubscription implements Subscription {
 
     /** Whether it takes the messages of the exact queue with this name. */
     boolean consumes(String exactName) {
-        return !closing && queue.isExact() && queue.name().equals(exactName);
+        return !closing.get() && queue.isExact() && queue.name().equals(exactName);
     }
 
     /** Creates the queue: from now on the server keeps messages for this subscription. */
@@ -135,7 +134,7 @@ final class QueueSubscription implements Subscription {
                 queue.create();
             }
             isCreated = false;
-            if (!closing || queue.isPrivate()) {
+            if (!closing.get() || queue.isPrivate()) {
                 receive(broker.receiving().channel());
             }
         } catch (ServiceException unreachable) {
@@ -143,7 +142,7 @@ final class QueueSubscription implements Subscription {
         } catch (IOException | ShutdownSignalException broken) {
             failed(broker.receiving().explained(broken));
         }
-        if (closing) {
+        if (closing.get()) {
             worker.close();
         }
     }
@@ -162,7 +161,7 @@ final class QueueSubscription implements Subscription {
     }
 
     private void failed(ServiceException unreachable) throws InterruptedException {
-        if (!closing) {
+        if (!closing.get()) {
             reception.failedAndPause(unreachable);
         }
     }
@@ -177,7 +176,7 @@ final class QueueSubscription implements Subscription {
         try {
             window.consume();
             reception.recovered();
-            if (closing) {
+            if (closing.get()) {
                 buffer.leave();
             }
             deliverAll(
@@ -212,7 +211,7 @@ final class QueueSubscription implements Subscription {
     private void deliverAll(Arrivals buffer, ConsumerWindow window, Deliveries deliveries)
             throws IOException, InterruptedException {
         var channel = buffer.getChannel();
-        while (!closing || (queue.isPrivate() && !deliveries.isHeldUp())) {
+        while (!closing.get() || (queue.isPrivate() && !deliveries.isHeldUp())) {
             if (!channel.isOpen()) {
                 throw new IOException(channel.getCloseReason());
             }
@@ -231,7 +230,7 @@ final class QueueSubscription implements Subscription {
                     }
                 }
                 case Arrival.End() -> {
-                    if (closing && queue.isPrivate() && channel.isOpen()) {
+                    if (closing.get() && queue.isPrivate() && channel.isOpen()) {
                         deliverRest(buffer, deliveries);
                     }
                     awaitRetry();
@@ -249,7 +248,7 @@ final class QueueSubscription implements Subscription {
     /** If the exchange is gone, this closes the channel, and the next one redeclares everything. */
     private void bindIfDue(Channel channel) throws IOException {
         var now = broker.ticker().nanos();
-        if (!closing && now - boundNanos >= REBIND_INTERVAL.toNanos()) {
+        if (!closing.get() && now - boundNanos >= REBIND_INTERVAL.toNanos()) {
             boundNanos = now;
             queue.rebind(channel);
         }
@@ -257,7 +256,7 @@ final class QueueSubscription implements Subscription {
 
     /** Pauses, so that a queue that is deleted repeatedly does not overload the server. */
     private void awaitRetry() throws InterruptedException {
-        if (!closing) {
+        if (!closing.get()) {
             broker.ticker().sleep(RETRY_PAUSE);
         }
     }
@@ -277,10 +276,9 @@ final class QueueSubscription implements Subscription {
 
     @Override
     public void close() {
-        if (!closed.compareAndSet(false, true)) {
+        if (!closing.compareAndSet(false, true)) {
             return;
         }
-        closing = true;
         dispatcher.end();
         wake();
         if (dispatcher.isReceiver() || !queue.isPrivate()) {
