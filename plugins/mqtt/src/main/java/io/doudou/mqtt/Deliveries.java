@@ -1,6 +1,5 @@
 package io.doudou.mqtt;
 
-import io.doudou.broker.Courier;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.DeadLetters;
 import io.doudou.broker.Dispatcher;
@@ -67,8 +66,8 @@ final class Deliveries {
             String requeueTopic,
             Receiver receiver,
             SubscriptionOptions options,
-            Courier.Office office,
             RetainedDeadLetters store) {
+        var office = broker.office();
         var bounded = options.waiting(Math.min(options.waitingMax(), WAITING_MAX));
         var guarded = DeadLetter.isTopic(topic) ? receiver : withoutStandIns(receiver);
         this.broker = broker;

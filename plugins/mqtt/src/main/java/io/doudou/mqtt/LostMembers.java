@@ -1,9 +1,7 @@
 package io.doudou.mqtt;
 
 import io.doudou.fault.ServiceException;
-import io.doudou.option.Settings;
 import io.doudou.task.Worker;
-import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
 
 import org.eclipse.paho.mqttv5.common.MqttMessage;
@@ -44,7 +42,6 @@ final class LostMembers implements AutoCloseable {
     private static final int WAITING_MAX = 10;
 
     private final MqttBroker broker;
-    private final Settings settings;
     private final QueueTopics queue;
     private final String ownId;
     private final Predicate<MqttMessage> takeOver;
@@ -60,20 +57,15 @@ final class LostMembers implements AutoCloseable {
      * @param takeOver settles a message, or returns false
      */
     LostMembers(
-            MqttBroker broker,
-            Settings settings,
-            QueueTopics queue,
-            String ownId,
-            Predicate<MqttMessage> takeOver,
-            Ticker ticker,
-            Workers workers) {
+            MqttBroker broker, QueueTopics queue, String ownId, Predicate<MqttMessage> takeOver) {
+
         this.broker = broker;
-        this.settings = settings;
         this.queue = queue;
         this.ownId = ownId;
         this.takeOver = takeOver;
-        this.ticker = ticker;
-        this.requeuing = workers.create("mqtt-lost-members-" + queue.topic(), this::requeue);
+        this.ticker = broker.office().ticker();
+        this.requeuing =
+                broker.background().create("mqtt-lost-members-" + queue.topic(), this::requeue);
     }
 
     void start() {
@@ -133,6 +125,7 @@ final class LostMembers implements AutoCloseable {
 
         ResumedSession(String id) {
             endMark = SessionSubscription.endMark(id);
+            var settings = broker.settings();
             var session = settings.get(MqttOptions.SESSION);
             connection =
                     new MqttConnection(

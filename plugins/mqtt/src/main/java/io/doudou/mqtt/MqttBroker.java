@@ -174,9 +174,7 @@ public final class MqttBroker implements Broker {
                     "a subscription of %s cannot start at an earlier message, because MQTT keeps no history"
                             .formatted(topic));
         }
-        var subscription =
-                new SessionSubscription(
-                        this, settings, newId(), topic, receiver, options, office, ticker, workers);
+        var subscription = new SessionSubscription(this, topic, receiver, options);
         subscription.begin();
         subscriptions.add(subscription);
         return subscription;
@@ -184,6 +182,18 @@ public final class MqttBroker implements Broker {
 
     MessageBudget budget() {
         return budget;
+    }
+
+    Settings settings() {
+        return settings;
+    }
+
+    Courier.Office office() {
+        return office;
+    }
+
+    Workers background() {
+        return workers;
     }
 
     void forget(SessionSubscription ended) {

@@ -3,7 +3,6 @@ package io.doudou.mqtt;
 import io.doudou.broker.DeadLetterStore;
 import io.doudou.broker.Message;
 import io.doudou.broker.SubscriptionOptions;
-import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
 import org.eclipse.paho.mqttv5.common.MqttMessage;
@@ -60,7 +59,6 @@ final class RetainedDeadLetters implements DeadLetterStore {
     private static final String REST = "/rest";
 
     private final MqttBroker broker;
-    private final Settings settings;
     private final String root;
     private final Ticker ticker;
     private final RandomGenerator random;
@@ -70,21 +68,15 @@ final class RetainedDeadLetters implements DeadLetterStore {
     /** The messages whose stand-ins are being added, by their topic. */
     private final Map<String, MqttMessage> oversized = new ConcurrentHashMap<>();
 
-    RetainedDeadLetters(
-            MqttBroker broker,
-            Settings settings,
-            String topic,
-            SubscriptionOptions options,
-            Ticker ticker,
-            RandomGenerator random) {
+    RetainedDeadLetters(MqttBroker broker, String topic, SubscriptionOptions options) {
+
         var queue = QueueTopics.level(options.queue().orElse(""));
         this.broker = broker;
-        this.settings = settings;
         this.root =
                 options.deadLetterName()
                         .orElse("doudou/dead/" + queue + "/" + QueueTopics.level(topic));
-        this.ticker = ticker;
-        this.random = random;
+        this.ticker = broker.office().ticker();
+        this.random = broker.office().random();
     }
 
     /** Tries the right on a connection of its own, because Mosquitto closes one that it refuses. */
@@ -209,7 +201,7 @@ final class RetainedDeadLetters implements DeadLetterStore {
     }
 
     private RetainedMessages reader() {
-        return new RetainedMessages(broker, settings, root + "/end", ticker);
+        return new RetainedMessages(broker, broker.settings(), root + "/end", ticker);
     }
 
     /** The topics of the dead letters that are so many levels of digits below a topic. */

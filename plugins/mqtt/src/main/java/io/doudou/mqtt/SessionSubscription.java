@@ -1,6 +1,5 @@
 package io.doudou.mqtt;
 
-import io.doudou.broker.Courier;
 import io.doudou.broker.DeadLetters;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
@@ -10,9 +9,7 @@ import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.SubscriptionStatus;
 import io.doudou.fault.ServiceException;
 import io.doudou.mqtt.WaitingMessages.Arrival;
-import io.doudou.option.Settings;
 import io.doudou.task.Worker;
-import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
 
 import org.eclipse.paho.mqttv5.common.MqttMessage;
@@ -85,19 +82,14 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
     private volatile boolean isStopped;
 
     SessionSubscription(
-            MqttBroker broker,
-            Settings settings,
-            String id,
-            String topic,
-            Receiver receiver,
-            SubscriptionOptions options,
-            Courier.Office office,
-            Ticker ticker,
-            Workers workers) {
+            MqttBroker broker, String topic, Receiver receiver, SubscriptionOptions options) {
+        var id = broker.newId();
+        var settings = broker.settings();
+        var workers = broker.background();
         this.broker = broker;
         this.topic = topic;
         this.options = options;
-        this.ticker = ticker;
+        this.ticker = broker.office().ticker();
         this.arrivals = new WaitingMessages(broker.budget());
         this.endMark = endMark(id);
         this.timeout = settings.get(MqttOptions.TIMEOUT);
@@ -105,21 +97,10 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         this.requeueTopic = queue.map(QueueTopics::requeueTopic).orElse("");
         this.filters = queue.map(QueueTopics::filters).orElse(List.of(topic));
         this.presenceTopic = queue.map(QueueTopics::presenceTopic);
-        var store =
-                new RetainedDeadLetters(broker, settings, topic, options, ticker, office.random());
-        this.deliveries =
-                new Deliveries(broker, topic, requeueTopic, receiver, options, office, store);
+        var store = new RetainedDeadLetters(broker, topic, options);
+        this.deliveries = new Deliveries(broker, topic, requeueTopic, receiver, options, store);
         this.lostMembers =
-                queue.map(
-                        all ->
-                                new LostMembers(
-                                        broker,
-                                        settings,
-                                        all,
-                                        id,
-                                        deliveries::tryTakeOver,
-                                        ticker,
-                                        workers));
+                queue.map(all -> new LostMembers(broker, all, id, deliveries::tryTakeOver));
         this.connection =
                 new MqttConnection(
                         settings,

@@ -77,14 +77,7 @@ class MqttDeadLettersTest {
                                 "max_queued_messages 500",
                                 "set_tcp_nodelay true");
                 var broker = new MqttBroker(server.settings(), Ticker.system(), new Random(1))) {
-            var store =
-                    new RetainedDeadLetters(
-                            broker,
-                            server.settings(),
-                            "a/b",
-                            BILLING,
-                            Ticker.system(),
-                            new Random(1));
+            var store = new RetainedDeadLetters(broker, "a/b", BILLING);
             var filler = " ".repeat(3000);
             IntStream.range(0, 4000).forEach(i -> store.add(Message.of(i + filler)));
             assertThat(store.count()).isEqualTo(4000);
