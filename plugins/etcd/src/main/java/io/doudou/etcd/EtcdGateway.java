@@ -2,7 +2,6 @@ package io.doudou.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonWriter;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Unreachable;
@@ -133,12 +132,13 @@ final class EtcdGateway implements AutoCloseable {
      * Sends a request, to each member if need be.
      *
      * @param path such as {@code kv/range}
+     * @param body writes the members of the JSON object
      * @return empty when etcd does not know the lease that the request names
      * @throws Unreachable when no member can help now
      * @throws IllegalArgumentException when etcd refuses the login or the request
      */
-    Optional<GatewayReply> call(String path, JsonCodec.Write<EtcdGateway> body) {
-        var json = JsonWriter.write(body, this);
+    Optional<GatewayReply> call(String path, Consumer<JsonWriter> body) {
+        var json = object(body);
         return members.call(() -> callMember(path, json));
     }
 
@@ -167,10 +167,9 @@ final class EtcdGateway implements AutoCloseable {
      * @throws Unreachable when the connection breaks earlier, or the member has no leader
      * @throws IllegalArgumentException when etcd refuses the login or the request
      */
-    void watch(
-            JsonCodec.Write<EtcdGateway> body, Duration maxDuration, Consumer<GatewayReply> line) {
+    void watch(Consumer<JsonWriter> body, Duration maxDuration, Consumer<GatewayReply> line) {
         var usedToken = login();
-        var json = JsonWriter.write(body, this);
+        var json = object(body);
         try {
             members.callOnce(() -> watchMember(json, maxDuration, line));
         } catch (IllegalArgumentException refused) {
@@ -262,7 +261,7 @@ final class EtcdGateway implements AutoCloseable {
     /** Logs in if necessary; returns the token. */
     private String login() {
         if (!user.isEmpty() && token.isEmpty() && !isAuthOff) {
-            var json = JsonWriter.write(EtcdGateway::writeLogin, this);
+            var json = object(this::writeLogin);
             var response = exchange("auth/authenticate", json);
             if (response.statusCode() == OK) {
                 token = GatewayReply.of(response.body()).token();
@@ -280,13 +279,21 @@ final class EtcdGateway implements AutoCloseable {
         return token;
     }
 
-    private static void writeLogin(JsonWriter out, EtcdGateway gateway) {
-        out.beginObject();
+    private void writeLogin(JsonWriter out) {
         out.name("name");
-        out.value(gateway.user);
+        out.value(user);
         out.name("password");
-        out.value(gateway.password);
-        out.endObject();
+        out.value(password);
+    }
+
+    private static byte[] object(Consumer<JsonWriter> body) {
+        return JsonWriter.write(
+                (out, _) -> {
+                    out.beginObject();
+                    body.accept(out);
+                    out.endObject();
+                },
+                body);
     }
 
     private synchronized void logout(String usedToken) {

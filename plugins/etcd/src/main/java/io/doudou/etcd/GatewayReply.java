@@ -2,7 +2,6 @@ package io.doudou.etcd;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonFields;
 import io.doudou.codec.JsonObject;
 import io.doudou.codec.JsonReader;
@@ -56,8 +55,6 @@ record GatewayReply(
     private static final JsonFields ENTRY = JsonFields.none().optional("key").optional("value");
     private static final JsonFields EVENT = JsonFields.none().optional("type").optional("kv");
 
-    private static final JsonCodec.Read<GatewayReply> CODEC = GatewayReply::read;
-
     record Entry(String key, byte[] value) {}
 
     /** A key that was written or deleted. */
@@ -70,7 +67,7 @@ record GatewayReply(
      */
     static GatewayReply of(byte[] json) {
         var problems = new Problems();
-        var reply = JsonReader.read(json, "etcd", CODEC, problems);
+        var reply = JsonReader.read(json, "etcd", GatewayReply::read, problems);
         if (problems.count() > 0) {
             throw new Malformed("invalid response from etcd: " + problems.list());
         }

@@ -10,6 +10,7 @@ import io.doudou.registry.Service;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -48,11 +49,9 @@ final class LeasedKeys implements RenewedNodes.Store {
         return Keys.ofNode(single, single.nodes().getFirst());
     }
 
-    private void writeGrant(JsonWriter out, EtcdGateway to) {
-        out.beginObject();
+    private void writeGrant(JsonWriter out) {
         out.name("TTL");
         out.value(ttlSeconds);
-        out.endObject();
     }
 
     /** Writes a key; false when its lease has ended. */
@@ -60,14 +59,12 @@ final class LeasedKeys implements RenewedNodes.Store {
         var value = MicroJson.write(MicroForm.of(single, single.nodes().getFirst(), "etcd"));
         return gateway.call(
                         "kv/put",
-                        (out, _) -> {
-                            out.beginObject();
+                        out -> {
                             Keys.write(out, "key", key);
                             out.name("value");
                             out.value(Base64.getEncoder().encodeToString(value));
                             out.name("lease");
                             out.quoted(lease);
-                            out.endObject();
                         })
                 .isPresent();
     }
@@ -79,35 +76,30 @@ final class LeasedKeys implements RenewedNodes.Store {
         if (lease == null) {
             return false;
         }
-        if (remainingTtl("lease/keepalive", lease) <= 0) {
+        if (call("lease/keepalive", lease).orElseThrow().ttlSeconds() <= 0) {
             leases.remove(key);
             return false;
         }
         // The key may have been deleted or overwritten.
-        return gateway.call("lease/timetolive", (out, _) -> writeLease(out, lease))
-                .orElseThrow()
-                .keys()
-                .contains(key);
+        return call("lease/timetolive", lease).orElseThrow().keys().contains(key);
     }
 
-    private long remainingTtl(String path, long lease) {
-        return gateway.call(path, (out, _) -> writeLease(out, lease)).orElseThrow().ttlSeconds();
+    private Optional<GatewayReply> call(String path, long lease) {
+        return gateway.call(path, out -> writeLease(out, lease));
     }
 
     private static void writeLease(JsonWriter out, long lease) {
-        out.beginObject();
         out.name("ID");
         out.quoted(lease);
         out.name("keys");
         out.value(true);
-        out.endObject();
     }
 
     @Override
     public void remove(Service single) {
         var lease = leases.remove(key(single));
         if (lease != null) {
-            gateway.call("lease/revoke", (out, _) -> writeLease(out, lease));
+            call("lease/revoke", lease);
         }
     }
 }

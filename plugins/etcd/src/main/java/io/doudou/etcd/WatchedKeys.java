@@ -61,12 +61,10 @@ final class WatchedKeys implements LeasedRegistry.Reader {
         var reply =
                 gateway.call(
                                 "kv/range",
-                                (out, _) -> {
-                                    out.beginObject();
+                                out -> {
                                     Keys.writePrefix(out, prefix);
                                     out.name("serializable");
                                     out.value(true);
-                                    out.endObject();
                                 })
                         .orElseThrow();
         var found = new TreeMap<String, Service>();
@@ -89,7 +87,7 @@ final class WatchedKeys implements LeasedRegistry.Reader {
         var found = find(prefix);
         nodes.accept(nodes(service, found));
         gateway.watch(
-                (out, _) -> writeWatch(out, prefix, found.revision() + 1),
+                out -> writeWatch(out, prefix, found.revision() + 1),
                 WATCH_DURATION,
                 line -> {
                     if (applyEvents(found.byKey(), line)) {
@@ -99,13 +97,11 @@ final class WatchedKeys implements LeasedRegistry.Reader {
     }
 
     private static void writeWatch(JsonWriter out, String prefix, long revision) {
-        out.beginObject();
         out.name("create_request");
         out.beginObject();
         Keys.writePrefix(out, prefix);
         out.name("start_revision");
         out.quoted(revision);
-        out.endObject();
         out.endObject();
     }
 

@@ -164,19 +164,17 @@ class EtcdFaultsTest {
         assertThat(server.post("kv/compaction", "{\"revision\":3}")).contains("revision");
         var lines = new CopyOnWriteArrayList<GatewayReply>();
         try (var gateway = new EtcdGateway(server.settings())) {
-            gateway.watch((out, _) -> writeOldWatch(out), Duration.ofMinutes(10), lines::add);
+            gateway.watch(EtcdFaultsTest::writeOldWatch, Duration.ofMinutes(10), lines::add);
         }
         assertThat(lines).flatMap(GatewayReply::events).isEmpty();
     }
 
     private static void writeOldWatch(JsonWriter out) {
-        out.beginObject();
         out.name("create_request");
         out.beginObject();
         Keys.write(out, "key", "a");
         out.name("start_revision");
         out.value(1);
-        out.endObject();
         out.endObject();
     }
 

@@ -69,8 +69,7 @@ class EtcdLoginTest {
             }
             gateway.call(
                     "auth/role/grant",
-                    (out, _) -> {
-                        out.beginObject();
+                    out -> {
                         out.name("name");
                         out.value("shop");
                         out.name("perm");
@@ -78,7 +77,6 @@ class EtcdLoginTest {
                         out.name("permType");
                         out.value("READWRITE");
                         Keys.writePrefix(out, Keys.PREFIX);
-                        out.endObject();
                         out.endObject();
                     });
             call(gateway, "auth/enable");
@@ -93,13 +91,11 @@ class EtcdLoginTest {
     private static void call(EtcdGateway gateway, String path, String... fields) {
         gateway.call(
                 path,
-                (out, _) -> {
-                    out.beginObject();
+                out -> {
                     for (int i = 0; i < fields.length; i += 2) {
                         out.name(fields[i]);
                         out.value(fields[i + 1]);
                     }
-                    out.endObject();
                 });
     }
 

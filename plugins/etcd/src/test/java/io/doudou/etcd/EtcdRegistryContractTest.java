@@ -84,11 +84,9 @@ class EtcdRegistryContractTest extends RegistryContract {
             var revoked =
                     gateway.call(
                             "lease/revoke",
-                            (out, _) -> {
-                                out.beginObject();
+                            out -> {
                                 out.name("ID");
                                 out.quoted(7L);
-                                out.endObject();
                             });
             assertThat(revoked).isEmpty();
         }
