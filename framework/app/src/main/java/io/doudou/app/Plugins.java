@@ -187,9 +187,7 @@ record Plugins(
             return Registry.inMemory();
         }
         var keys = ApplicationOptions.REGISTRY.key() + " or " + ApplicationOptions.MODE.key();
-        return new Choice<>("registry", keys, List.of(MEMORY), all(RegistryPlugin.class), hint())
-                .named(name)
-                .open(settings);
+        return named(RegistryPlugin.class, name, "registry", keys, List.of(MEMORY)).open(settings);
     }
 
     ChosenBroker broker(
@@ -202,13 +200,7 @@ record Plugins(
             case HTTP -> overHttp.get();
             default ->
                     ChosenBroker.of(
-                            new Choice<>(
-                                            "broker",
-                                            key.key(),
-                                            builtIn,
-                                            all(BrokerPlugin.class),
-                                            hint())
-                                    .named(name)
+                            named(BrokerPlugin.class, name, "broker", key.key(), builtIn)
                                     .open(settings));
         };
     }
@@ -230,9 +222,7 @@ record Plugins(
             return new CallProtocols(name, Optional.empty(), protocols.all());
         }
         var transport =
-                new Choice<>("transport", key.key(), builtIn, all(TransportPlugin.class), hint())
-                        .named(name)
-                        .open(settings);
+                named(TransportPlugin.class, name, "transport", key.key(), builtIn).open(settings);
         return new CallProtocols(name, Optional.of(transport), protocols.all());
     }
 
@@ -255,45 +245,31 @@ record Plugins(
         return codecs;
     }
 
-    private String hint() {
-        return search.isIncomplete() ? PluginSearch.HINT : "";
-    }
-
-    private <P extends Plugin> List<P> all(Class<P> kind) {
-        return search.found().stream().filter(kind::isInstance).map(kind::cast).toList();
-    }
-
     /**
-     * One part of the application, which a setting names.
+     * The plugin that a setting names.
      *
      * @param kind the kind of part, for messages
      * @param keys of the settings that name it
      * @param builtIn the built-in implementations
-     * @param hint appended to error messages
      */
-    private record Choice<P extends Plugin>(
-            String kind, String keys, List<String> builtIn, List<P> plugins, String hint) {
-
-        P named(String name) {
-            return plugins.stream()
-                    .filter(plugin -> plugin.name().equals(name))
-                    .findFirst()
-                    .orElseThrow(() -> unknown(name));
+    private <P extends Plugin> P named(
+            Class<P> type, String name, String kind, String keys, List<String> builtIn) {
+        for (var plugin : all(type)) {
+            if (plugin.name().equals(name)) {
+                return plugin;
+            }
         }
+        var known =
+                Stream.concat(builtIn.stream(), all(type).stream().map(Plugin::name))
+                        .sorted()
+                        .collect(Collectors.joining(", "));
+        var advice =
+                MissingPlugin.advice(kind, name) + (search.isIncomplete() ? PluginSearch.HINT : "");
+        throw new IllegalArgumentException(
+                "there is no %s \"%s\" (%s), only %s%s".formatted(kind, name, keys, known, advice));
+    }
 
-        private IllegalArgumentException unknown(String name) {
-            var known =
-                    Stream.concat(builtIn.stream(), plugins.stream().map(Plugin::name))
-                            .sorted()
-                            .collect(Collectors.joining(", "));
-            return new IllegalArgumentException(
-                    "there is no %s \"%s\" (%s), only %s%s"
-                            .formatted(
-                                    kind,
-                                    name,
-                                    keys,
-                                    known,
-                                    MissingPlugin.advice(kind, name) + hint));
-        }
+    private <P extends Plugin> List<P> all(Class<P> kind) {
+        return search.found().stream().filter(kind::isInstance).map(kind::cast).toList();
     }
 }
