@@ -144,11 +144,11 @@ public final class Management implements Surface, NodeRecorder.Source {
     private static List<Route> probes(
             Mounted application, Health health, UnaryOperator<Route> guard) {
         return Stream.of(
-                        get("GetLive", "/health/live", health::live),
-                        get("GetReady", "/health/ready", health::ready),
-                        guard.apply(at("/health", "GetHealth", health::detailed)),
-                        at("/health/live", "GetHealthLive", health::live),
-                        at("/health/ready", "GetHealthReady", health::ready))
+                        get("GetLive", BASE + "/health/live", health::live),
+                        get("GetReady", BASE + "/health/ready", health::ready),
+                        guard.apply(get("GetHealth", "/health", health::detailed)),
+                        get("GetHealthLive", "/health/live", health::live),
+                        get("GetHealthReady", "/health/ready", health::ready))
                 .filter(route -> !isTaken(route, application))
                 .toList();
     }
@@ -178,10 +178,6 @@ public final class Management implements Surface, NodeRecorder.Source {
 
     /** Without a fixed media type, because each page and file sets its own. */
     private static Route get(String name, String path, Handler handler) {
-        return at(BASE + path, name, handler);
-    }
-
-    private static Route at(String path, String name, Handler handler) {
         return route("GET", path, name, handler);
     }
 

@@ -2,6 +2,7 @@ package io.doudou.management;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.codec.tree.Json;
 import io.doudou.fault.Fault;
 import io.doudou.http.Handler;
 import io.doudou.http.Request;
@@ -9,11 +10,10 @@ import io.doudou.http.Response;
 import io.doudou.http.Routes;
 import io.doudou.http.Surface;
 import io.doudou.management.console.ConsoleAccess;
-import io.doudou.management.recording.Recording;
+import io.doudou.management.console.ShownSettings;
 import io.doudou.time.Ticker;
 
 import java.util.EnumMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -36,14 +36,7 @@ final class PageHandlers {
         this.application = application;
         this.health = health;
         this.documents = new Documents(application);
-        this.prometheus =
-                new Prometheus(
-                        metrics,
-                        Recording.of(application)::calls,
-                        registryView,
-                        application::workers,
-                        () -> List.copyOf(application.figures()),
-                        new LibraryMetrics(application.libraryMetrics()));
+        this.prometheus = new Prometheus(application, metrics, registryView);
         this.registry = new RegistryPage(registryView, () -> !application.isStopping(), ticker);
         this.events = new EventsPage(application);
         this.logLevels = application.logLevels().map(LogLevelPage::new);
@@ -74,7 +67,8 @@ final class PageHandlers {
             case PROMETHEUS -> prometheus;
             case REGISTRY_JSON -> registry::json;
             case REGISTRY_EVENTS -> registry::events;
-            case CONFIG_JSON -> new ConfigPage(application)::json;
+            case CONFIG_JSON ->
+                    _ -> JsonResponse.of(200, new Json.Elements(ShownSettings.json(application)));
             case LOG_LEVEL -> request -> logLevels.orElseThrow().show(request);
             case CHANGE_LOG_LEVEL -> this::changeLogLevel;
             case DRAIN, UNDRAIN -> request -> drain(request, page == Page.DRAIN);

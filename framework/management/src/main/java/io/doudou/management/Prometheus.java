@@ -5,11 +5,12 @@ import static io.doudou.management.MetricsText.head;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.fault.ServiceException;
-import io.doudou.figure.Metric;
 import io.doudou.http.Handler;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
+import io.doudou.http.Surface;
 import io.doudou.management.recording.CallTotals;
+import io.doudou.management.recording.Recording;
 import io.doudou.registry.Roster;
 import io.doudou.task.WorkerStatus;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
@@ -22,7 +23,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 /**
  * Serves all metrics in the text format of Prometheus: requests, registry, background work, the
@@ -35,30 +35,22 @@ final class Prometheus implements Handler {
 
     private static final Logger LOG = System.getLogger(Prometheus.class.getName());
 
+    private final Surface.Mounted application;
     private final RequestMetrics requests;
-    private final Supplier<List<CallTotals>> calls;
+    private final Recording recording;
     private final Roster registryView;
-    private final Supplier<List<WorkerStatus>> workers;
-    private final Supplier<List<Metric>> metrics;
     private final LibraryMetrics libraries;
     private final PrometheusRegistry jvm = new PrometheusRegistry();
     private final AtomicBoolean jvmIsRegistered = new AtomicBoolean();
     private final PrometheusTextFormatWriter writer =
             PrometheusTextFormatWriter.builder().setIncludeCreatedTimestamps(false).build();
 
-    Prometheus(
-            RequestMetrics requests,
-            Supplier<List<CallTotals>> calls,
-            Roster registryView,
-            Supplier<List<WorkerStatus>> workers,
-            Supplier<List<Metric>> metrics,
-            LibraryMetrics libraries) {
+    Prometheus(Surface.Mounted application, RequestMetrics requests, Roster registryView) {
+        this.application = application;
         this.requests = requests;
-        this.calls = calls;
+        this.recording = Recording.of(application);
         this.registryView = registryView;
-        this.workers = workers;
-        this.metrics = metrics;
-        this.libraries = libraries;
+        this.libraries = new LibraryMetrics(application.libraryMetrics());
     }
 
     @Override
@@ -68,8 +60,8 @@ final class Prometheus implements Handler {
                 requestText()
                         + callText()
                         + registryText()
-                        + MetricsText.of(WorkerStatus.figures(workers.get()))
-                        + MetricsText.of(metrics.get());
+                        + MetricsText.of(WorkerStatus.figures(application.workers()))
+                        + MetricsText.of(application.figures());
         var ofJvm = new ByteArrayOutputStream();
         writer.write(ofJvm, jvm.scrape());
         var page = libraries.between(own, ofJvm.toString(UTF_8));
@@ -129,7 +121,7 @@ final class Prometheus implements Handler {
 
     private String callText() {
         var text = new StringBuilder();
-        var all = calls.get();
+        var all = recording.calls();
         if (all.isEmpty()) {
             return "";
         }

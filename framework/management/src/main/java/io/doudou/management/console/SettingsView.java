@@ -31,17 +31,7 @@ final class SettingsView {
 
     /** The settings of this node. */
     static Json ofNode(Surface.Mounted application) {
-        var settings = new ArrayList<Json>();
-        for (var setting : ShownSettings.of(application.settings(), application.options())) {
-            settings.add(
-                    Json.object()
-                            .put("key", setting.key())
-                            .put("value", setting.value())
-                            .put("origin", setting.origin())
-                            .put("rule", setting.rule())
-                            .put("fallback", setting.fallback()));
-        }
-        return Json.object().put("settings", settings);
+        return Json.object().put("settings", ShownSettings.json(application));
     }
 
     /** The settings of all nodes, the chosen ones first. */

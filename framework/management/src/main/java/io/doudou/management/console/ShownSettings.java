@@ -2,6 +2,8 @@ package io.doudou.management.console;
 
 import io.doudou.api.Internal;
 import io.doudou.call.CallScope;
+import io.doudou.codec.tree.Json;
+import io.doudou.http.Surface;
 import io.doudou.option.Option;
 import io.doudou.option.Setting;
 import io.doudou.option.Settings;
@@ -37,6 +39,22 @@ public final class ShownSettings {
                 .sorted(Comparator.comparing(Option::key))
                 .map(option -> shown(settings.list(List.of(option)).getFirst(), option))
                 .toList();
+    }
+
+    /** The settings of an application as JSON objects. */
+    public static List<Json> json(Surface.Mounted application) {
+        return of(application.settings(), application.options()).stream()
+                .map(ShownSettings::tree)
+                .toList();
+    }
+
+    private static Json tree(Setting setting) {
+        return Json.object()
+                .put("key", setting.key())
+                .put("value", setting.value())
+                .put("origin", setting.origin())
+                .put("rule", setting.rule())
+                .put("fallback", setting.fallback());
     }
 
     private static Setting shown(Setting setting, Option<?> option) {

@@ -132,17 +132,17 @@ public final class OpenApiMerge {
         return "#/components/" + section + "/" + name;
     }
 
+    private static String newName(String section, String name, Map<String, String> renamed) {
+        var old = reference(section, name);
+        return renamed.getOrDefault(old, old).substring(reference(section, "").length());
+    }
+
     private void addSection(String section, Json own, Map<String, String> renamed) {
         var all = components.at(section).copy();
         own.members()
                 .forEach(
-                        (name, each) -> {
-                            var old = reference(section, name);
-                            var reference = renamed.getOrDefault(old, old);
-                            all.put(
-                                    reference.substring(reference(section, "").length()),
-                                    withRefs(each, renamed));
-                        });
+                        (name, each) ->
+                                all.put(newName(section, name, renamed), withRefs(each, renamed)));
         components.put(section, all);
     }
 
@@ -183,12 +183,7 @@ public final class OpenApiMerge {
         var copy = Json.object();
         requirement
                 .members()
-                .forEach(
-                        (name, scopes) -> {
-                            var old = reference(SCHEMES, name);
-                            var now = renamed.getOrDefault(old, old);
-                            copy.put(now.substring(reference(SCHEMES, "").length()), scopes);
-                        });
+                .forEach((name, scopes) -> copy.put(newName(SCHEMES, name, renamed), scopes));
         return copy;
     }
 
