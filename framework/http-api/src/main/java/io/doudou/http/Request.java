@@ -156,7 +156,7 @@ public record Request(
         var more = FieldList.of(headers).copy();
         more.set(header, value);
         more.decided = new FieldList.Decided(header, more.decided);
-        return copy(query, more);
+        return copy(query, more, body, answerEncoding);
     }
 
     /** Returns a copy without one header. */
@@ -164,7 +164,7 @@ public record Request(
         var fewer = FieldList.of(headers).copy();
         fewer.remove(header);
         fewer.decided = new FieldList.Decided(header, fewer.decided);
-        return copy(query, fewer);
+        return copy(query, fewer, body, answerEncoding);
     }
 
     /**
@@ -173,42 +173,12 @@ public record Request(
      * @param other encoded, without the question mark
      */
     public Request withQuery(String other) {
-        return copy(other, headers);
-    }
-
-    private Request copy(String otherQuery, Headers otherHeaders) {
-        return new Request(
-                method,
-                path,
-                otherQuery,
-                pathVariables,
-                otherHeaders,
-                body,
-                remoteAddress,
-                scheme,
-                protocol,
-                arguments,
-                answerEncoding,
-                prefix,
-                root);
+        return copy(other, headers, body, answerEncoding);
     }
 
     /** Returns a copy with another body. */
     public Request with(Body other) {
-        return new Request(
-                method,
-                path,
-                query,
-                pathVariables,
-                headers,
-                other,
-                remoteAddress,
-                scheme,
-                protocol,
-                arguments,
-                answerEncoding,
-                prefix,
-                root);
+        return copy(query, headers, other, answerEncoding);
     }
 
     /**
@@ -217,13 +187,18 @@ public record Request(
      * @param encoding null: JSON
      */
     public Request answeredIn(@Nullable Encoding encoding) {
+        return copy(query, headers, body, encoding);
+    }
+
+    private Request copy(
+            String otherQuery, Headers otherHeaders, Body otherBody, @Nullable Encoding encoding) {
         return new Request(
                 method,
                 path,
-                query,
+                otherQuery,
                 pathVariables,
-                headers,
-                body,
+                otherHeaders,
+                otherBody,
                 remoteAddress,
                 scheme,
                 protocol,

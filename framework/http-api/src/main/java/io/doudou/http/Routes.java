@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The routes of one service, as its generated {@code ...Routes} class makes them. Immutable.
@@ -87,15 +88,8 @@ public final class Routes {
 
     /** Returns a copy with this filter around each route. */
     public Routes filtered(Filter filter) {
-        var filtered =
-                list.stream()
-                        .map(
-                                route ->
-                                        route.with(
-                                                CheckedFilter.of(filter, route)
-                                                        .around(route.handler())))
-                        .toList();
-        return new Routes(service, contract, filtered, resources, shapes, errors, version);
+        return withEach(
+                route -> route.with(CheckedFilter.of(filter, route).around(route.handler())));
     }
 
     /**
@@ -105,17 +99,12 @@ public final class Routes {
      */
     public Routes withExamplesOnPrefer() {
         var paths = PreferredExamples.paths(this);
-        var mocked = list.stream().map(route -> PreferredExamples.addTo(route, paths)).toList();
-        return new Routes(service, contract, mocked, resources, shapes, errors, version);
+        return withEach(route -> PreferredExamples.addTo(route, paths));
     }
 
     /** Returns a copy with a default access rule for routes that have none. */
     public Routes allowing(Access defaultAccess) {
-        var restricted =
-                list.stream()
-                        .map(each -> each.access().isEmpty() ? each.allowing(defaultAccess) : each)
-                        .toList();
-        return new Routes(service, contract, restricted, resources, shapes, errors, version);
+        return withEach(each -> each.access().isEmpty() ? each.allowing(defaultAccess) : each);
     }
 
     /**
@@ -123,8 +112,7 @@ public final class Routes {
      * io.doudou.service.Public} on the interface. For interfaces that are generated.
      */
     public Routes asPublic() {
-        var marked = list.stream().map(Route::asPublic).toList();
-        return new Routes(service, contract, marked, resources, shapes, errors, version);
+        return withEach(Route::asPublic);
     }
 
     /**
@@ -139,11 +127,7 @@ public final class Routes {
             throw new IllegalArgumentException(
                     "%s has no route named %s: use one of %s".formatted(service, name, names));
         }
-        var marked =
-                list.stream()
-                        .map(each -> each.name().equals(name) ? each.asPublic() : each)
-                        .toList();
-        return new Routes(service, contract, marked, resources, shapes, errors, version);
+        return withEach(each -> each.name().equals(name) ? each.asPublic() : each);
     }
 
     /**
@@ -185,8 +169,7 @@ public final class Routes {
      * all routes.
      */
     public Routes inChosenEncoding() {
-        var both = list.stream().map(route -> EncodingNegotiation.addTo(route, shapes)).toList();
-        return new Routes(service, contract, both, resources, shapes, errors, version);
+        return withEach(route -> EncodingNegotiation.addTo(route, shapes));
     }
 
     /** Returns a copy that writes errors in this format instead of problem documents. */
@@ -251,5 +234,10 @@ public final class Routes {
      */
     public Optional<InputStream> document(String suffix) {
         return Optional.ofNullable(resources.apply(contract.getSimpleName() + suffix));
+    }
+
+    private Routes withEach(UnaryOperator<Route> change) {
+        var changed = list.stream().map(change).toList();
+        return new Routes(service, contract, changed, resources, shapes, errors, version);
     }
 }

@@ -98,23 +98,14 @@ public final class Validators {
             implements InvocationHandler {
         @Override
         public @Nullable Object invoke(Object self, Method method, Object @Nullable [] arguments) {
-            return member(type, members, self, method, arguments);
+            return switch (method.getName()) {
+                case "annotationType" -> type;
+                case "equals" -> arguments != null && self == arguments[0];
+                case "hashCode" -> type.hashCode();
+                case "toString" -> "@" + type.getName() + members;
+                default -> members.getOrDefault(method.getName(), method.getDefaultValue());
+            };
         }
-    }
-
-    private static @Nullable Object member(
-            Class<?> type,
-            Map<String, Object> members,
-            Object self,
-            Method method,
-            Object @Nullable [] arguments) {
-        return switch (method.getName()) {
-            case "annotationType" -> type;
-            case "equals" -> arguments != null && self == arguments[0];
-            case "hashCode" -> type.hashCode();
-            case "toString" -> "@" + type.getName() + members;
-            default -> members.getOrDefault(method.getName(), method.getDefaultValue());
-        };
     }
 
     /**
