@@ -202,9 +202,7 @@ public final class Input {
                 || body.isEmpty()) {
             return;
         }
-        var value =
-                JsonReader.<@Nullable Object>read(
-                        body.content(), "", in -> in.takeNull() ? null : in.any(), new Problems());
+        var value = DeepObjects.parse(body.content(), "");
         for (var name : path) {
             value = value instanceof Map<?, ?> members ? members.get(name) : null;
         }

@@ -5,7 +5,6 @@ import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.MediaParameters;
 
 import java.util.Arrays;
-import java.util.Locale;
 
 /** Checks the media type of a body that is not JSON. */
 final class RawContent {
@@ -40,16 +39,11 @@ final class RawContent {
     }
 
     private static boolean isOf(String type, String sent) {
-        var name = name(sent);
-        var wanted = name(type);
+        var name = MediaParameters.type(sent);
+        var wanted = MediaParameters.type(type);
         return wanted.equals("*/*")
                 || wanted.equals(name)
                 || (wanted.endsWith("/*")
                         && name.startsWith(wanted.substring(0, wanted.length() - 1)));
-    }
-
-    /** Without parameters. */
-    private static String name(String type) {
-        return MediaParameters.without(type).toLowerCase(Locale.ROOT);
     }
 }

@@ -130,7 +130,7 @@ record FilterView(Head head, Kind kind, Route route, Request shown) {
             throw CheckedFilter.otherRoute();
         }
         if (variables.isEmpty()) {
-            return Percent.encode(shown.root() + passed.path()).replace("%2F", "/");
+            return Percent.encodePath(shown.root() + passed.path());
         }
         return PathTree.segments(route.path()).stream()
                 .map(

@@ -168,7 +168,7 @@ final class Claims {
             return Optional.of("management pages use that path; change it");
         }
         // Escaped, because a pattern is no request, and one that cannot be decoded would throw.
-        if (isOwn.test(claim.key().method(), Percent.encode(claim.pattern()).replace("%2F", "/"))) {
+        if (isOwn.test(claim.key().method(), Percent.encodePath(claim.pattern()))) {
             return Optional.of("the gateway serves that path itself; change one of them");
         }
         return prefixes.stream()

@@ -137,7 +137,7 @@ final class RouteTable {
     private @Nullable Routing announced(
             String method, Target target, HeaderList headers, Kind kind) {
         var path = target.path();
-        var text = target.query().isEmpty() ? path : path + "?" + target.query();
+        var text = target.text();
         if (kind == Kind.GRPC) {
             var called = procedures.get(path);
             // The node reads the procedure from the path, so it gets the one that it announced.
@@ -152,7 +152,7 @@ final class RouteTable {
         var found = find(method, path);
         if (found == null && verbs(path).isEmpty()) {
             // The node redirects or serves it, as it does for its own callers.
-            found = find(method, withOtherSlash(path));
+            found = find(method, target.withOtherSlash().path());
         }
         return found == null ? null : found.route(text, Kind.HTTP, headers, dice);
     }
@@ -189,10 +189,6 @@ final class RouteTable {
         }
         var own = routes.get(method);
         return own != null ? own : routes.get(lane);
-    }
-
-    private static String withOtherSlash(String path) {
-        return path.endsWith("/") ? path.substring(0, path.length() - 1) : path + "/";
     }
 
     private Routing otherVerbs(String path) {

@@ -5,6 +5,7 @@ import io.doudou.http.Body;
 import io.doudou.http.Handler;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
+import io.doudou.http.dispatch.ForwardedMark;
 import io.doudou.http.text.Percent;
 
 import java.io.IOException;
@@ -63,7 +64,7 @@ public final class StaticFiles implements Handler {
 
     /** Relative links in an index need the slash at the end. */
     private static Response redirectToFolder(Request request) {
-        var path = Percent.encode(request.path()).replace("%2F", "/");
+        var path = Percent.encodePath(request.path());
         var query = request.query().isEmpty() ? "" : "?" + request.query();
         return Response.of(302).with("Location", request.link(path + "/") + query);
     }
@@ -113,6 +114,6 @@ public final class StaticFiles implements Handler {
 
     /** The same as for any unknown path, so that it says nothing about hidden files. */
     private static Fault notFound() {
-        return new Fault(404, "route.unknown", "No route matches this path.");
+        return ForwardedMark.unknownRoute();
     }
 }

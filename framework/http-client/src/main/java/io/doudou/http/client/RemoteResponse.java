@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -46,7 +45,7 @@ final class RemoteResponse {
         this.request = request;
         this.expected = expected;
         this.response = response;
-        this.type = plainType(response.header("Content-Type").orElse(""));
+        this.type = MediaParameters.type(response.header("Content-Type").orElse(""));
     }
 
     /** Whether the call has asked for the media type of the response by name. */
@@ -56,12 +55,8 @@ final class RemoteResponse {
 
     private Stream<String> acceptedTypes() {
         return Arrays.stream(expected.accepted().split(","))
-                .map(RemoteResponse::plainType)
+                .map(MediaParameters::type)
                 .filter(each -> !each.isEmpty());
-    }
-
-    private static String plainType(String text) {
-        return MediaParameters.without(text).toLowerCase(Locale.ROOT);
     }
 
     /**

@@ -221,7 +221,7 @@ public class Dispatcher {
         if (table.endpointsAt(target.path()) != null) {
             return false;
         }
-        var other = table.find(method, withOtherSlash(target).path());
+        var other = table.find(method, target.withOtherSlash().path());
         return other != null && ForwardedMark.admits(headers, other.endpoint().route());
     }
 
@@ -239,7 +239,7 @@ public class Dispatcher {
         if (pathEndpoints != null) {
             return allowing(method, target, pathEndpoints.allow());
         }
-        var other = withOtherSlash(target);
+        var other = target.withOtherSlash();
         if (other.path().isEmpty() || table.endpointsAt(other.path()) == null) {
             return endpointWith(method, target, refusal(ForwardedMark.unknownRoute()));
         }
@@ -295,17 +295,8 @@ public class Dispatcher {
         return request -> filters.response(fault, target.path(), request).with("Allow", allow);
     }
 
-    /** Toggles the trailing slash, to redirect to a matching route as go-doudou does. */
-    private static Target withOtherSlash(Target target) {
-        var path = target.path();
-        var other = path.endsWith("/") ? path.substring(0, path.length() - 1) : path + "/";
-        return new Target(other, target.query());
-    }
-
     private static Handler redirect(Target other) {
-        var query = other.query().isEmpty() ? "" : "?" + other.query();
-        return request ->
-                Response.of(301).with("Location", request.prefix() + other.path() + query);
+        return request -> Response.of(301).with("Location", request.prefix() + other.text());
     }
 
     /**

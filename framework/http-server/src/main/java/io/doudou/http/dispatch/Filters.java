@@ -179,7 +179,7 @@ public final class Filters {
 
     /** The path that the client requested, as problem documents show it. */
     private String instance(Request request) {
-        return root + Percent.encode(request.path()).replace("%2F", "/");
+        return root + Percent.encodePath(request.path());
     }
 
     private Handler catchingFailures(

@@ -30,6 +30,17 @@ public record Target(String path, String query) {
         return split(withoutAuthority(text, authority + 3));
     }
 
+    /** Path and query as a request line has them. */
+    public String text() {
+        return query.isEmpty() ? path : path + "?" + query;
+    }
+
+    /** Toggles the trailing slash, to redirect to a matching route as go-doudou does. */
+    public Target withOtherSlash() {
+        var other = path.endsWith("/") ? path.substring(0, path.length() - 1) : path + "/";
+        return new Target(other, query);
+    }
+
     private static String withoutAuthority(String text, int from) {
         for (int i = from; i < text.length(); i++) {
             if (text.charAt(i) == '/') {

@@ -61,7 +61,6 @@ record RouteProcedure(
         implements Procedure {
 
     private static final Body.Bytes NOTHING = new Body.Bytes(new byte[] {'{', '}'});
-    private static final String ACCEPT_ENCODING = "Accept-Encoding";
 
     /** The route match for the path of a request. */
     record RouteMatch(Dispatcher dispatcher, Target target, RouteTable.Found found) {}
@@ -165,7 +164,7 @@ record RouteProcedure(
                 call.scheme(),
                 protocol,
                 body instanceof Body.Bytes bytes ? arguments(route, bytes) : null,
-                call.encoding().map(each -> new Encoding(each.codec(), each.shape())).orElse(null));
+                call.encoding().map(RouteProcedure::encoding).orElse(null));
     }
 
     private static Body streamed(Call call) {
@@ -195,13 +194,13 @@ record RouteProcedure(
         var received = FieldList.from(call.headers());
         if (call.metadata().isEmpty()
                 && call.leftNanos().isEmpty()
-                && received.get(ACCEPT_ENCODING) == null
+                && received.get(HeaderNames.ACCEPT_ENCODING) == null
                 && !endpoint.route().isStreaming()) {
             return received;
         }
         var headers = received.copy();
         // The handler's response becomes part of another one, so it must not be compressed itself.
-        headers.remove(ACCEPT_ENCODING);
+        headers.remove(HeaderNames.ACCEPT_ENCODING);
         if (takesStream()) {
             headers.set(HeaderNames.CONTENT_TYPE, MediaType.ITEMS.text());
         }

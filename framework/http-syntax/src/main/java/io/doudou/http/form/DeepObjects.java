@@ -23,14 +23,12 @@ public final class DeepObjects {
 
     /** Passes on the parameters that a value is written as; null is left out. */
     public static void write(String name, byte[] json, BiConsumer<String, String> parameters) {
-        var tree = JsonReader.<@Nullable Object>read(json, name, DeepObjects::any, new Problems());
-        write(name, tree, parameters);
+        write(name, parse(json, name), parameters);
     }
 
     /** Passes on each member of an object under its own name, once for each element of a list. */
     public static void writeMembers(byte[] json, BiConsumer<String, String> parameters) {
-        var tree = JsonReader.<@Nullable Object>read(json, "", DeepObjects::any, new Problems());
-        if (tree instanceof Map<?, ?> members) {
+        if (parse(json, "") instanceof Map<?, ?> members) {
             members.forEach((key, value) -> writeMember(String.valueOf(key), value, parameters));
         }
     }
@@ -46,8 +44,10 @@ public final class DeepObjects {
         }
     }
 
-    private static @Nullable Object any(JsonReader in) {
-        return in.takeNull() ? null : in.any();
+    /** Reads any JSON value as {@link JsonReader#any} does, and also null. */
+    public static @Nullable Object parse(byte[] json, String name) {
+        return JsonReader.<@Nullable Object>read(
+                json, name, in -> in.takeNull() ? null : in.any(), new Problems());
     }
 
     private static void write(

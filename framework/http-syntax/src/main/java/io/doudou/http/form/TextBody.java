@@ -9,8 +9,6 @@ import io.doudou.http.text.MediaParameters;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Locale;
-
 import javax.xml.stream.XMLStreamException;
 
 /** Decodes urlencoded forms and XML, whose values are all strings, with the JSON codecs. */
@@ -20,7 +18,7 @@ public final class TextBody {
 
     /** Whether bodies of a media type are JSON. */
     public static boolean isJson(String mediaType) {
-        var type = bare(mediaType);
+        var type = MediaParameters.type(mediaType);
         return type.endsWith("/json") || type.endsWith("+json");
     }
 
@@ -35,7 +33,7 @@ public final class TextBody {
             String mediaType, byte[] content, String name, JsonCodec<T> codec, Problems problems) {
         try {
             var json =
-                    bare(mediaType).endsWith("xml")
+                    MediaParameters.type(mediaType).endsWith("xml")
                             ? xml(mediaType, content)
                             : form(mediaType, content);
             return JsonReader.readTexts(json, name, codec, problems);
@@ -71,9 +69,5 @@ public final class TextBody {
                             }
                         });
         return tree.object();
-    }
-
-    private static String bare(String mediaType) {
-        return MediaParameters.without(mediaType).toLowerCase(Locale.ROOT);
     }
 }

@@ -6,7 +6,6 @@ import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.Scalar;
 import io.doudou.codec.XmlForm;
-import io.doudou.fault.Problems;
 
 import org.jspecify.annotations.Nullable;
 
@@ -231,9 +230,7 @@ public final class XmlWriter extends JsonWriter {
 
     @Override
     public void raw(byte[] json) {
-        any(
-                JsonReader.<@Nullable Object>read(
-                        json, "", in -> in.takeNull() ? null : in.any(), new Problems()));
+        any(DeepObjects.parse(json, ""));
     }
 
     @Override

@@ -32,6 +32,11 @@ public final class MediaParameters {
         return (semicolon < 0 ? text : text.substring(0, semicolon)).strip();
     }
 
+    /** The media type without its parameters, in lower case. */
+    public static String type(String text) {
+        return without(text).toLowerCase(Locale.ROOT);
+    }
+
     private Map<String, String> read() {
         var found = new HashMap<String, String>();
         at = text.indexOf(';');

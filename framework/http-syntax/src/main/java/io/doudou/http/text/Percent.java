@@ -25,6 +25,11 @@ public final class Percent {
         return plain == text.length() ? text : encodeFrom(text, plain);
     }
 
+    /** Encodes each segment of a path, and keeps the slashes between them. */
+    public static String encodePath(String path) {
+        return encode(path).replace("%2F", "/");
+    }
+
     private static String encodeFrom(String text, int plain) {
         var out = new StringBuilder(text.length() + 16).append(text, 0, plain);
         for (var octet : text.substring(plain).getBytes(StandardCharsets.UTF_8)) {
