@@ -95,9 +95,7 @@ record Prefix(String path, String service, String address, Set<Prefix.Word> word
     }
 
     private static IllegalArgumentException wrong(String entry, String advice) {
-        return new IllegalArgumentException(
-                "%s has the invalid entry \"%s\": %s"
-                        .formatted(RoutingOptions.PREFIXES.key(), entry, advice));
+        return RoutingSettings.invalidEntry(RoutingOptions.PREFIXES, entry, advice);
     }
 
     boolean isKept() {

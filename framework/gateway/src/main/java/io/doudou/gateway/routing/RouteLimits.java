@@ -1,5 +1,7 @@
 package io.doudou.gateway.routing;
 
+import static io.doudou.gateway.routing.RoutingSettings.invalidEntry;
+
 import io.doudou.http.AccessOptions;
 import io.doudou.http.Route;
 import io.doudou.option.Option;
@@ -58,7 +60,7 @@ public final class RouteLimits {
         for (var entry : RoutingSettings.entries(settings.get(option))) {
             var parts = ENTRY.matcher(entry);
             if (!parts.matches()) {
-                throw wrong(
+                throw invalidEntry(
                         option,
                         entry,
                         "name a route by verb and path, such as GET /books/{id} or * /pay/*,"
@@ -66,7 +68,7 @@ public final class RouteLimits {
             }
             if (values.put(parts.group(1) + " " + parts.group(2).strip(), parts.group(3).strip())
                     != null) {
-                throw wrong(option, entry, "an earlier entry has the same route");
+                throw invalidEntry(option, entry, "an earlier entry has the same route");
             }
         }
         return values;
@@ -80,18 +82,12 @@ public final class RouteLimits {
             sum = amount == null ? sum : sum.plus(Long.parseLong(amount), UNITS.get(i));
         }
         if (sum.isZero()) {
-            throw wrong(
+            throw invalidEntry(
                     RoutingOptions.TIMEOUTS,
                     route + "=" + text,
                     "write a time such as 500ms, 30s or 5m");
         }
         return sum;
-    }
-
-    private static IllegalArgumentException wrong(
-            Option<String> option, String entry, String advice) {
-        return new IllegalArgumentException(
-                "%s has the invalid entry \"%s\": %s".formatted(option.key(), entry, advice));
     }
 
     /** The time limit of a route, if it has its own. Thread-safe. */

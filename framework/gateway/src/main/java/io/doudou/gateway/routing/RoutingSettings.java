@@ -4,6 +4,7 @@ import io.doudou.app.ApplicationOptions;
 import io.doudou.gateway.routing.Descriptions.Asking;
 import io.doudou.http.Route;
 import io.doudou.http.client.Clients;
+import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
 
@@ -80,6 +81,12 @@ record RoutingSettings(
                 .map(String::strip)
                 .filter(it -> !it.isEmpty())
                 .toList();
+    }
+
+    static IllegalArgumentException invalidEntry(
+            Option<String> option, String entry, String advice) {
+        return new IllegalArgumentException(
+                "%s has the invalid entry \"%s\": %s".formatted(option.key(), entry, advice));
     }
 
     private static List<String> names(Set<String> services, List<Prefix> prefixes) {

@@ -54,8 +54,6 @@ record VersionRule(String service, String version, int share, String header, Str
     }
 
     private static IllegalArgumentException wrong(String entry, String advice) {
-        return new IllegalArgumentException(
-                "%s has the invalid entry \"%s\": %s"
-                        .formatted(RoutingOptions.VERSIONS.key(), entry, advice));
+        return RoutingSettings.invalidEntry(RoutingOptions.VERSIONS, entry, advice);
     }
 }
