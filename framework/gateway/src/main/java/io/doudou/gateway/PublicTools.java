@@ -175,11 +175,7 @@ final class PublicTools {
 
     private Response forward(String service, ToolEntry entry, RouteRequest call) throws Exception {
         var target = new Target(call.path(), call.query());
-        var head =
-                new CallHead(
-                        call.method(),
-                        call.query().isEmpty() ? call.path() : call.path() + "?" + call.query(),
-                        call.headers());
+        var head = new CallHead(call.method(), target.text(), call.headers());
         var routing = routes.route(head);
         if (routing instanceof Routing.Refused refused) {
             throw refused.fault();
@@ -189,7 +185,8 @@ final class PublicTools {
                 Objects.requireNonNull(dispatcher.fallback())
                         .choose(head, target, bodyBytes, call.remoteAddress());
         if (choice == null
-                || !(routing instanceof Routing.Forward to && to.service().equals(service))
+                || !(routing instanceof Routing.Forward to
+                        && to.destination().service().equals(service))
                 || !choice.found().endpoint().route().path().equals(entry.path())) {
             throw RouteRequest.otherRoute();
         }

@@ -1,6 +1,5 @@
 package io.doudou.gateway;
 
-import io.doudou.gateway.forward.Destination;
 import io.doudou.gateway.forward.Entry;
 import io.doudou.gateway.forward.Match;
 import io.doudou.gateway.forward.Router;
@@ -69,7 +68,7 @@ final class TableRouter implements Router {
     /** Without an access rule, so that neither login nor rate limits apply. */
     private Match files(Path folder) {
         var route = Route.of("GetFile", "GET", "/{file}", new StaticFiles(folder, this::isApi));
-        return new Match.Local(Entry.local(route.producing(MediaType.ANY)), Map.of());
+        return new Match.Local(Entry.local(route.producing(MediaType.ANY)));
     }
 
     private boolean isApi(String segment) {
@@ -102,24 +101,14 @@ final class TableRouter implements Router {
     private Match forwarding(Routing.Forward to) {
         var key =
                 new Key(
-                        to.service(),
+                        to.destination().service(),
                         to.name(),
                         to.method(),
                         to.pattern(),
                         to.access(),
-                        !to.keepsHost(),
+                        !to.destination().keepsHost(),
                         hasFilters && to.wholeBody());
-        return new Match.Forward(
-                entry(key),
-                new Destination(
-                        to.service(),
-                        to.nodes(),
-                        to.target(),
-                        to.strippedPrefix(),
-                        to.idempotent(),
-                        to.mark(),
-                        to.keepsHost(),
-                        to.mount()));
+        return new Match.Forward(entry(key), to.destination());
     }
 
     private Entry entry(Key key) {

@@ -13,8 +13,10 @@ import java.util.List;
  * @param target path and query, encoded; sent as they are
  * @param prefix the beginning of the path that was removed; often empty
  * @param idempotent whether it may be sent again after a node may have read it
- * @param mark tells the service that the request has come through a gateway
- * @param keepsHost whether the service gets the client's {@code Host}, and not its own address
+ * @param mark the value of {@link io.doudou.http.dispatch.ForwardedMark#HEADER}, which tells the
+ *     service that the request has come through a gateway
+ * @param keepsHost whether the service gets the client's {@code Host}, and not its own address,
+ *     which a fixed address expects
  * @param mount null for an announced route
  */
 public record Destination(
@@ -26,18 +28,6 @@ public record Destination(
         String mark,
         boolean keepsHost,
         @Nullable Mount mount) {
-
-    /** The destination of an announced route. */
-    public Destination(
-            String service,
-            List<Node> nodes,
-            String target,
-            String prefix,
-            boolean idempotent,
-            String mark,
-            boolean keepsHost) {
-        this(service, nodes, target, prefix, idempotent, mark, keepsHost, null);
-    }
 
     /** The target with the query that the filters have left. */
     String target(String query) {

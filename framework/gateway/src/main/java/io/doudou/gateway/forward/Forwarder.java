@@ -103,12 +103,11 @@ public final class Forwarder implements Fallback {
             }
             case Match.Verbs(var allow) ->
                     choice(head, kind, dispatcher.allowing(head.method(), target, allow));
-            case Match.Local local ->
+            case Match.Local(var entry) ->
                     choice(
                             head,
                             kind,
-                            new RouteTable.Found(
-                                    local.entry().endpoint(dispatcher, false), local.variables()));
+                            new RouteTable.Found(entry.endpoint(dispatcher, false), Map.of()));
             case Match.Forward forward ->
                     choice(
                             head,

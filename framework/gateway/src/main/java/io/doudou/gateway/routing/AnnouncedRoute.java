@@ -1,6 +1,7 @@
 package io.doudou.gateway.routing;
 
 import io.doudou.call.HeaderList;
+import io.doudou.gateway.forward.Destination;
 import io.doudou.gateway.forward.Kind;
 import io.doudou.http.dispatch.ForwardedMark;
 
@@ -53,19 +54,11 @@ record AnnouncedRoute(Claim claim, String mark, NodeChoice choice, NodeChoice so
 
         var route = claim.route();
         return new Routing.Forward(
-                service,
-                nodes,
+                new Destination(service, nodes, target, "", route.idempotent(), mark, true, null),
                 route.name(),
                 route.method(),
                 route.path().isEmpty() ? route.grpc() : route.path(),
                 route.access(),
-                target,
-                route.idempotent(),
-                route.streaming(),
-                route.wholeBody() && kind == Kind.HTTP,
-                mark,
-                "",
-                true,
-                null);
+                route.wholeBody() && kind == Kind.HTTP);
     }
 }

@@ -1,6 +1,7 @@
 package io.doudou.gateway.routing;
 
 import io.doudou.call.HeaderList;
+import io.doudou.gateway.forward.Destination;
 import io.doudou.gateway.forward.Kind;
 import io.doudou.gateway.forward.Mount;
 import io.doudou.http.dispatch.ForwardedMark;
@@ -53,21 +54,17 @@ record PrefixRoute(Prefix prefix, Mount mount, NodeChoice choice, boolean keepsH
         }
         var nodes = choice.nodes(headers, dice);
 
-        var query = target.query().isEmpty() ? "" : "?" + target.query();
+        var destination =
+                new Destination(
+                        prefix.service(),
+                        nodes,
+                        new Target(path.isEmpty() ? "/" : path, target.query()).text(),
+                        prefix.isKept() ? "" : prefix.path(),
+                        kind != Kind.GRPC && IDEMPOTENT.contains(method),
+                        prefix.has(Prefix.Word.ALL) ? ForwardedMark.ALL : ForwardedMark.PUBLIC,
+                        keepsHost,
+                        mount);
         return new Routing.Forward(
-                prefix.service(),
-                nodes,
-                prefix.service(),
-                "*",
-                prefix.path() + "/*",
-                Optional.empty(),
-                (path.isEmpty() ? "/" : path) + query,
-                kind != Kind.GRPC && IDEMPOTENT.contains(method),
-                false,
-                false,
-                prefix.has(Prefix.Word.ALL) ? ForwardedMark.ALL : ForwardedMark.PUBLIC,
-                prefix.isKept() ? "" : prefix.path(),
-                keepsHost,
-                mount);
+                destination, prefix.service(), "*", prefix.path() + "/*", Optional.empty(), false);
     }
 }

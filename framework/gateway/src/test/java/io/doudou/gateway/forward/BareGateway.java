@@ -90,7 +90,7 @@ final class BareGateway extends GatewayFeature {
         var sent = target.query().isEmpty() ? target.path() : target.path() + "?" + target.query();
         var isIdempotent = !head.method().equals("POST");
         return new Match.Forward(
-                entry, new Destination("shop", nodes, sent, "", isIdempotent, "", true));
+                entry, new Destination("shop", nodes, sent, "", isIdempotent, "", true, null));
     }
 
     @Override

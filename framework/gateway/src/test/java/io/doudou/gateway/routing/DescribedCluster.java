@@ -106,9 +106,9 @@ final class DescribedCluster implements AutoCloseable {
         var kind = words[0].equals(Claim.GRPC) ? Kind.GRPC : Kind.HTTP;
         var method = kind == Kind.GRPC ? "POST" : words[0];
         return switch (gateway.route(method, words[1], HeaderList.of(headers), kind)) {
-            case Routing.Forward forward when forward.nodes().isEmpty() -> "503";
+            case Routing.Forward forward when forward.destination().nodes().isEmpty() -> "503";
             case Routing.Forward forward ->
-                    forward.nodes().stream()
+                    forward.destination().nodes().stream()
                             .map(Node::id)
                             .sorted()
                             .collect(Collectors.joining(" "));

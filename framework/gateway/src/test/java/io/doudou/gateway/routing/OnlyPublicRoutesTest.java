@@ -105,8 +105,8 @@ class OnlyPublicRoutesTest {
         var reply =
                 node.send(
                         method,
-                        forward.target(),
-                        "Doudou-Gateway: " + forward.mark(),
+                        forward.destination().target(),
+                        "Doudou-Gateway: " + forward.destination().mark(),
                         "X-HTTP-Method-Override: DELETE");
         if (directRoute.startsWith("public")) {
             assertThat(reply.headers()).as(what).containsEntry("Route", directRoute);

@@ -51,10 +51,10 @@ class PrefixesTest {
             String request, String node, String target, String stripped, boolean keepsHost) {
         var forward = (Routing.Forward) gateway.route("GET", request, HeaderList.of());
 
-        assertThat(forward.nodes()).extracting(Node::address).containsExactly(node);
-        assertThat(forward.target()).isEqualTo(target);
-        assertThat(forward.strippedPrefix()).isEqualTo(stripped);
-        assertThat(forward.keepsHost()).isEqualTo(keepsHost);
+        assertThat(forward.destination().nodes()).extracting(Node::address).containsExactly(node);
+        assertThat(forward.destination().target()).isEqualTo(target);
+        assertThat(forward.destination().prefix()).isEqualTo(stripped);
+        assertThat(forward.destination().keepsHost()).isEqualTo(keepsHost);
     }
 
     @Test
