@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.ModuleContract;
+import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Service;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
@@ -163,6 +164,6 @@ final class ProjectContracts {
     }
 
     private String path(ModuleContract module) {
-        return context.folder().relativize(module.file()).toString().replace('\\', '/');
+        return Project.relativePath(context.folder(), module.file());
     }
 }

@@ -9,7 +9,6 @@ import io.doudou.cli.shell.Terminal;
 
 import java.io.IOException;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -64,8 +63,7 @@ final class Tour {
     /** The preferred port, or any free one if that is in use or 0. */
     static int freePort(int preferred) {
         for (var wanted : List.of(preferred, 0)) {
-            try (var socket = new ServerSocket()) {
-                socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), wanted));
+            try (var socket = new ServerSocket(wanted, 0, InetAddress.getLoopbackAddress())) {
                 return socket.getLocalPort();
             } catch (IOException taken) {
                 // Any other will do.

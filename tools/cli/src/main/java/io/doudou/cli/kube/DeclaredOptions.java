@@ -4,13 +4,12 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.Libraries;
 import io.doudou.option.Option;
 
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.reflect.AccessFlag;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,10 +61,8 @@ public final class DeclaredOptions {
     }
 
     private void read(List<Path> classPath) throws IOException {
-        var urls = new ArrayList<URL>();
         var constants = new ArrayList<Constant>();
         for (var entry : classPath) {
-            urls.add(entry.toUri().toURL());
             if (Files.isDirectory(entry)) {
                 constants.addAll(constantsBelow(entry));
             } else if (entry.toString().endsWith(".jar")) {
@@ -74,8 +71,7 @@ public final class DeclaredOptions {
                 }
             }
         }
-        var parent = ClassLoader.getPlatformClassLoader();
-        try (var loader = new URLClassLoader(urls.toArray(URL[]::new), parent)) {
+        try (var loader = Libraries.loader(classPath)) {
             constants.forEach(constant -> add(constant, loader));
         }
     }

@@ -1,6 +1,7 @@
 package io.doudou.cli.pack;
 
 import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.Project;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -42,7 +43,7 @@ final class ReproducibleJar {
     /** Adds everything in a folder but the manifest. */
     ReproducibleJar with(Path folder) throws IOException {
         for (var file : FileTree.files(folder)) {
-            var path = folder.relativize(file).toString().replace('\\', '/');
+            var path = Project.relativePath(folder, file);
             if (!path.equals(JarFile.MANIFEST_NAME)) {
                 with(path, Files.readAllBytes(file));
             }

@@ -2,6 +2,7 @@ package io.doudou.cli.pack;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.Project;
 
 import java.io.IOException;
 import java.net.URI;
@@ -35,7 +36,7 @@ public final class ZipArchive {
     private static void copy(PackedService service, FileSystem zip) throws IOException {
         var folder = service.folder();
         for (var file : FileTree.files(folder)) {
-            var name = folder.relativize(file).toString().replace('\\', '/');
+            var name = Project.relativePath(folder, file);
             var copy = zip.getPath("/" + service.name(), name);
             Files.createDirectories(copy.getParent());
             Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);

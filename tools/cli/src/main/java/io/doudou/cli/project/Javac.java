@@ -52,7 +52,7 @@ public final class Javac implements AutoCloseable {
 
     /** A compiler that runs the processors in these jars before the generator. */
     static Javac withProcessors(List<Path> jars) {
-        return new Javac(List.of(Processors.loader(jars), Javac.class.getClassLoader()));
+        return new Javac(List.of(Libraries.loader(jars), Javac.class.getClassLoader()));
     }
 
     private Javac(List<ClassLoader> loaders) {

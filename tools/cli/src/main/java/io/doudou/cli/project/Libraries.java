@@ -1,6 +1,10 @@
 package io.doudou.cli.project;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -85,6 +89,20 @@ public record Libraries(List<Entry> entries) {
                 .toList();
     }
 
+    /** A class loader that sees the JDK and this class path, and nothing of this program. */
+    public static URLClassLoader loader(List<Path> classPath) {
+        var urls = classPath.stream().map(Libraries::url).toArray(URL[]::new);
+        return new URLClassLoader(urls, ClassLoader.getPlatformClassLoader());
+    }
+
+    private static URL url(Path entry) {
+        try {
+            return entry.toUri().toURL();
+        } catch (MalformedURLException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+    }
+
     /**
      * The libraries that are known without Maven: the cached list unless a {@code pom.xml} is
      * newer, or those of an installed release.
@@ -108,16 +126,11 @@ public record Libraries(List<Entry> entries) {
     }
 
     private static Optional<Libraries> cached(Project project, Module module) {
-        var list = module.libraryList();
-        if (!Files.isRegularFile(list)) {
-            return Optional.empty();
-        }
         try {
-            var libraries = parse(Files.readAllLines(list), project.modules());
-            return isCurrent(project, list) && libraries.arePresent()
-                    ? Optional.of(libraries)
+            return isCurrent(project, module.libraryList())
+                    ? listed(project, module).filter(Libraries::arePresent)
                     : Optional.empty();
-        } catch (IOException broken) {
+        } catch (IOException missing) {
             return Optional.empty(); // Maven writes it again.
         }
     }

@@ -117,7 +117,7 @@ public final class Maven {
         command.addAll(List.of(arguments));
         if (!project.home().equals(project.root())) {
             // Errors in other services of the repository do not matter.
-            command.addAll(List.of("--projects", paths(project), "--also-make"));
+            command.addAll(List.of("--projects", paths(project, project.root()), "--also-make"));
         }
         run(project, purpose, command);
     }
@@ -139,11 +139,7 @@ public final class Maven {
      * @throws Failure with Maven's errors, whose paths are relative to the project's root
      */
     void runEach(Project project, Path reactor, boolean compile) {
-        var modules =
-                project.modules().stream()
-                        .map(it -> Project.relativePath(reactor.resolveSibling(""), it.folder()))
-                        .map(path -> path.isEmpty() ? "." : path)
-                        .collect(Collectors.joining(","));
+        var modules = paths(project, reactor.resolveSibling(""));
         var command = new ArrayList<>(List.of("mvn", "--quiet", "--batch-mode", "--fail-at-end"));
         command.addAll(List.of("--file", reactor.toString(), "--projects", modules, "--also-make"));
         command.addAll(compile ? List.of("compile") : List.of("-Dmaven.main.skip", "compile"));
@@ -191,9 +187,9 @@ public final class Maven {
                 .toList();
     }
 
-    private static String paths(Project project) {
+    private static String paths(Project project, Path base) {
         return project.modules().stream()
-                .map(module -> project.relativePath(module.folder()))
+                .map(module -> Project.relativePath(base, module.folder()))
                 .map(path -> path.isEmpty() ? "." : path)
                 .collect(Collectors.joining(","));
     }

@@ -2,9 +2,6 @@ package io.doudou.cli.project;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -117,19 +114,5 @@ record Processors(Module module, List<Coordinates> paths) {
             throw new UncheckedIOException(broken);
         }
         maven.list(folder());
-    }
-
-    /** A class loader that sees the JDK and these jars, and nothing of this program. */
-    static ClassLoader loader(List<Path> jars) {
-        var urls = jars.stream().map(Processors::url).toArray(URL[]::new);
-        return new URLClassLoader(urls, ClassLoader.getPlatformClassLoader());
-    }
-
-    private static URL url(Path jar) {
-        try {
-            return jar.toUri().toURL();
-        } catch (MalformedURLException impossible) {
-            throw new UncheckedIOException(impossible);
-        }
     }
 }

@@ -53,15 +53,17 @@ public record Project(Path root, List<Module> modules, Path home) {
     }
 
     private static Path outermost(Path folder) {
-        for (var parent = folder.getParent(); parent != null; parent = parent.getParent()) {
-            if (isModuleOf(parent, folder)) {
-                return outermost(parent);
-            }
-        }
-        return folder;
+        return including(folder).map(Project::outermost).orElse(folder);
     }
 
-    static boolean isModuleOf(Path parent, Path folder) {
+    /** The nearest folder above whose POM lists this one as a module. */
+    static Optional<Path> including(Path folder) {
+        return Stream.iterate(folder.getParent(), it -> it != null, Path::getParent)
+                .filter(parent -> isModuleOf(parent, folder))
+                .findFirst();
+    }
+
+    private static boolean isModuleOf(Path parent, Path folder) {
         var pom = parent.resolve("pom.xml");
         return Files.isRegularFile(pom)
                 && Pom.read(pom).modules().stream()
@@ -321,7 +323,7 @@ public record Project(Path root, List<Module> modules, Path home) {
         return relativePath(root, file);
     }
 
-    static String relativePath(Path folder, Path file) {
+    public static String relativePath(Path folder, Path file) {
         return folder.relativize(file).toString().replace('\\', '/');
     }
 }

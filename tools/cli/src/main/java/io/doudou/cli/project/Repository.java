@@ -136,7 +136,9 @@ public record Repository(Path folder, List<Project> projects, Project whole) {
 
     private static Project project(Path folder) {
         var root = folder;
-        for (var outer = including(root); outer.isPresent(); outer = including(root)) {
+        for (var outer = Project.including(root);
+                outer.isPresent();
+                outer = Project.including(root)) {
             if (Pom.read(outer.get().resolve("pom.xml")).artifact().equals(DOUDOU_BUILD)) {
                 return Project.at(topmostWithParent(folder));
             }
@@ -145,17 +147,11 @@ public record Repository(Path folder, List<Project> projects, Project whole) {
         return Project.at(root);
     }
 
-    private static Optional<Path> including(Path folder) {
-        return Stream.iterate(folder.getParent(), it -> it != null, Path::getParent)
-                .filter(parent -> Project.isModuleOf(parent, folder))
-                .findFirst();
-    }
-
     private static Path topmostWithParent(Path folder) {
         var parent = Pom.read(folder.resolve("pom.xml")).parent().orElse("io.doudou:");
         return parent.startsWith("io.doudou:")
                 ? folder
-                : including(folder).map(Repository::topmostWithParent).orElse(folder);
+                : Project.including(folder).map(Repository::topmostWithParent).orElse(folder);
     }
 
     /**

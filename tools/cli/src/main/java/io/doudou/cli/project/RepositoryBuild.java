@@ -249,7 +249,7 @@ public final class RepositoryBuild implements ProgramBuild {
     }
 
     private List<Path> runtime(Module program) {
-        return Optional.ofNullable(libraries.get(program)).orElse(Libraries.NONE).toRun();
+        return libraries.getOrDefault(program, Libraries.NONE).toRun();
     }
 
     private Set<Path> ownFolders() {

@@ -92,14 +92,7 @@ final class Ports implements AutoCloseable {
     }
 
     private static ServerSocket listen(int port) throws IOException {
-        var socket = new ServerSocket();
-        try {
-            socket.bind(new InetSocketAddress(InetAddress.ofLiteral(HOST), port));
-            return socket;
-        } catch (IOException taken) {
-            socket.close();
-            throw taken;
-        }
+        return new ServerSocket(port, 0, InetAddress.ofLiteral(HOST));
     }
 
     private static boolean isFree(int port) {

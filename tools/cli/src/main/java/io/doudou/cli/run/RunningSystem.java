@@ -11,6 +11,7 @@ import io.doudou.cli.project.ProgramBuild;
 import io.doudou.cli.project.Repository;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.watch.ChangedFiles;
 import io.doudou.time.Breakpoints;
 
 import java.io.IOException;
@@ -219,7 +220,7 @@ public final class RunningSystem implements AutoCloseable {
         var files = new HashSet<Path>();
         while (!Thread.interrupted()) {
             var saved = watched.next();
-            say("changed " + summary(saved));
+            say("changed " + ChangedFiles.summary(saved));
             files.addAll(saved);
             try {
                 build.changed(saved);
@@ -242,13 +243,6 @@ public final class RunningSystem implements AutoCloseable {
             }
         }
         throw new InterruptedException();
-    }
-
-    private static String summary(Set<Path> files) {
-        var names = files.stream().map(file -> file.getFileName().toString()).distinct().toList();
-        return names.size() <= 3
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, 3)) + " and " + (names.size() - 3) + " more";
     }
 
     private void planAgain() {

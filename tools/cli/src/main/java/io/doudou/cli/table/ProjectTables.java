@@ -2,6 +2,7 @@ package io.doudou.cli.table;
 
 import io.doudou.cli.project.Compilation;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.Libraries;
 import io.doudou.cli.project.Project;
 import io.doudou.data.DatabaseAddress;
 import io.doudou.data.schema.Catalog;
@@ -12,9 +13,6 @@ import io.doudou.option.Settings;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.MalformedURLException;
-import java.net.URL;
-import java.net.URLClassLoader;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -69,11 +67,8 @@ public record ProjectTables(
 
     /** Runs a task with a connection, with the JDBC driver among the project's libraries. */
     public <T> T withConnection(Work<T> work) {
-        try (var drivers =
-                        new URLClassLoader(
-                                libraries.stream().map(ProjectTables::url).toArray(URL[]::new),
-                                ClassLoader.getPlatformClassLoader());
-                var connection = connect(drivers)) {
+        try (var drivers = Libraries.loader(libraries);
+                var connection = address.connect(drivers)) {
             return work.on(connection);
         } catch (SQLException failure) {
             throw new Failure(address + ": " + failure.getMessage(), failure);
@@ -81,22 +76,6 @@ public record ProjectTables(
             throw new Failure(String.valueOf(wrong.getMessage()), wrong);
         } catch (IOException broken) {
             throw new UncheckedIOException(broken);
-        }
-    }
-
-    private Connection connect(ClassLoader drivers) throws SQLException {
-        try {
-            return address.connect(drivers);
-        } catch (IllegalArgumentException noDriver) {
-            throw new Failure(String.valueOf(noDriver.getMessage()), noDriver);
-        }
-    }
-
-    private static URL url(Path jar) {
-        try {
-            return jar.toUri().toURL();
-        } catch (MalformedURLException impossible) {
-            throw new IllegalArgumentException(jar.toString(), impossible);
         }
     }
 

@@ -94,18 +94,11 @@ public final class WatchedService implements AutoCloseable {
     }
 
     private void rebuild(Set<Path> files) {
-        var names = files.stream().map(file -> file.getFileName().toString()).distinct().toList();
-        terminal.line(terminal.dim("doudou: changed " + summarize(names)));
-        if (names.contains("pom.xml")) {
+        terminal.line(terminal.dim("doudou: changed " + ChangedFiles.summary(files)));
+        if (files.stream().anyMatch(file -> file.endsWith("pom.xml"))) {
             readProjectAgain();
         }
         compileAndLoad();
-    }
-
-    private static String summarize(List<String> names) {
-        return names.size() <= 3
-                ? String.join(", ", names)
-                : String.join(", ", names.subList(0, 3)) + " and " + (names.size() - 3) + " more";
     }
 
     private void readProjectAgain() {
