@@ -199,6 +199,15 @@ class FilterContractTest {
             assertThat(get("/notes/me")).contains("id=a/b");
         }
 
+        @Test
+        void aChangedPathKeepsItsCustomVerb() throws Exception {
+            change(request -> moved(request, "GET", "/drafts/8:show", request.pathVariables()));
+            assertThat(get("/drafts/me:show")).contains("id=8 ");
+
+            change(request -> moved(request, "GET", "/drafts/8:hide", request.pathVariables()));
+            assertThat(get("/drafts/me:show")).contains("no longer matches its route");
+        }
+
         @ParameterizedTest
         @CsvSource({"DELETE,/notes/7", "GET,/other/7", "POST,/sum"})
         void aRequestCannotMoveToAnotherRoute(String method, String path) throws Exception {
@@ -385,6 +394,7 @@ class FilterContractTest {
 
     private static Routes notes() {
         return Routes.of("notes", FilterContractTest.class)
+                .route(Route.of("Show", "GET", "/drafts/{id}:show", FilterContractTest::parameters))
                 .route(
                         Route.of("Find", "GET", "/notes/{id}", FilterContractTest::parameters)
                                 .procedure("Notes.Find", Passing.NAMED))

@@ -5,6 +5,7 @@ import io.doudou.fault.Fault;
 import io.doudou.http.form.UploadForm;
 import io.doudou.http.items.ItemLines;
 import io.doudou.http.text.HeaderNames;
+import io.doudou.http.text.PathVariables;
 import io.doudou.http.text.Percent;
 
 import org.jspecify.annotations.Nullable;
@@ -186,8 +187,10 @@ public final class CheckedFilter implements Filter {
         }
         var variables = new HashMap<String, String>();
         for (int i = 0; i < pattern.length; i++) {
-            if (pattern[i].startsWith("{") && !segments[i].isEmpty()) {
-                variables.put(pattern[i].substring(1, pattern[i].length() - 1), segments[i]);
+            var suffix = PathVariables.suffix(pattern[i]);
+            int end = segments[i].length() - suffix.length();
+            if (PathVariables.isVariable(pattern[i]) && end > 0 && segments[i].endsWith(suffix)) {
+                variables.put(PathVariables.name(pattern[i]), segments[i].substring(0, end));
             } else if (!pattern[i].equals(segments[i])) {
                 throw otherRoute();
             }

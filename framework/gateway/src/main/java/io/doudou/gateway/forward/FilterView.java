@@ -9,6 +9,7 @@ import io.doudou.http.dispatch.PathTree;
 import io.doudou.http.dispatch.Target;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.HeaderSyntax;
+import io.doudou.http.text.PathVariables;
 import io.doudou.http.text.Percent;
 import io.doudou.protocol.Head;
 
@@ -85,10 +86,10 @@ record FilterView(Head head, Kind kind, Route route, Request shown) {
         var values = PathTree.segments(Target.of(head.target()).path());
         var variables = new HashMap<String, String>();
         for (int i = 0; i < names.size(); i++) {
-            if (PathTree.isVariable(names.get(i))) {
-                int end = values.get(i).length() - PathTree.suffix(names.get(i)).length();
+            if (PathVariables.isVariable(names.get(i))) {
+                int end = values.get(i).length() - PathVariables.suffix(names.get(i)).length();
                 variables.put(
-                        PathTree.name(names.get(i)),
+                        PathVariables.name(names.get(i)),
                         Percent.decodePath(values.get(i).substring(0, end)));
             }
         }
@@ -135,11 +136,11 @@ record FilterView(Head head, Kind kind, Route route, Request shown) {
         return PathTree.segments(route.path()).stream()
                 .map(
                         it ->
-                                PathTree.isVariable(it)
+                                PathVariables.isVariable(it)
                                         ? Percent.encode(
                                                         variables.getOrDefault(
-                                                                PathTree.name(it), ""))
-                                                + PathTree.suffix(it)
+                                                                PathVariables.name(it), ""))
+                                                + PathVariables.suffix(it)
                                         : Percent.encode(it))
                 .collect(Collectors.joining("/", "/", ""));
     }

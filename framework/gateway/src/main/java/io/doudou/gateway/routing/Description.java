@@ -5,6 +5,7 @@ import io.doudou.codec.tree.MalformedJsonException;
 import io.doudou.codec.tree.TreeParser;
 import io.doudou.http.Access;
 import io.doudou.http.dispatch.PathTree;
+import io.doudou.http.text.PathVariables;
 import io.doudou.registry.Registry;
 
 import java.util.HashMap;
@@ -135,8 +136,8 @@ record Description(long startedMillis, Map<String, Description.Part> services) {
             require(segments.size() <= SEGMENTS_MAX, "a path has too many segments");
             require(
                     segments.stream()
-                            .filter(PathTree::isVariable)
-                            .allMatch(it -> it.endsWith("}" + PathTree.suffix(it))),
+                            .filter(PathVariables::isVariable)
+                            .allMatch(it -> it.endsWith("}" + PathVariables.suffix(it))),
                     "a path has a malformed variable");
         }
         return path;

@@ -1,6 +1,7 @@
 package io.doudou.gateway.routing;
 
 import io.doudou.http.dispatch.PathTree;
+import io.doudou.http.text.PathVariables;
 
 import java.util.List;
 
@@ -14,8 +15,8 @@ record PathShape(List<String> segments) {
                 PathTree.segments(pattern).stream()
                         .map(
                                 segment ->
-                                        PathTree.isVariable(segment)
-                                                ? VARIABLE + PathTree.suffix(segment)
+                                        PathVariables.isVariable(segment)
+                                                ? VARIABLE + PathVariables.suffix(segment)
                                                 : segment)
                         .toList());
     }
@@ -36,8 +37,8 @@ record PathShape(List<String> segments) {
     }
 
     private static boolean takes(String variable, String fixed) {
-        var suffix = PathTree.suffix(variable);
-        return PathTree.isVariable(variable)
+        var suffix = PathVariables.suffix(variable);
+        return PathVariables.isVariable(variable)
                 && fixed.length() > suffix.length()
                 && fixed.endsWith(suffix);
     }
@@ -46,7 +47,7 @@ record PathShape(List<String> segments) {
     boolean precedes(PathShape other) {
         for (int i = 0; i < segments.size(); i++) {
             if (!segments.get(i).equals(other.segments.get(i))) {
-                return !PathTree.isVariable(segments.get(i))
+                return !PathVariables.isVariable(segments.get(i))
                         || other.segments.get(i).equals(VARIABLE);
             }
         }

@@ -1,5 +1,6 @@
 package io.doudou.http.dispatch;
 
+import io.doudou.http.text.PathVariables;
 import io.doudou.http.text.Percent;
 
 import org.jspecify.annotations.Nullable;
@@ -70,24 +71,6 @@ public final class PathTree<T> {
         return Arrays.asList(path.substring(1).split("/", -1));
     }
 
-    /** Whether a segment of a pattern is a variable. It matches all but an empty segment. */
-    public static boolean isVariable(String segment) {
-        return segment.startsWith("{");
-    }
-
-    /**
-     * The custom verb after a variable in the last segment, as in {@code {id}:cancel}; else empty.
-     */
-    public static String suffix(String segment) {
-        int end = segment.lastIndexOf('}') + 1;
-        return isVariable(segment) && segment.startsWith(":", end) ? segment.substring(end) : "";
-    }
-
-    /** The name of a segment that is a variable. */
-    public static String name(String variable) {
-        return variable.substring(1, variable.length() - suffix(variable).length() - 1);
-    }
-
     /** A node in the tree of path segments. */
     private static final class Segment<T> {
 
@@ -97,12 +80,12 @@ public final class PathTree<T> {
         private @Nullable Segment<T> variable;
 
         Segment<T> child(String text, List<String> names) {
-            if (!isVariable(text)) {
+            if (!PathVariables.isVariable(text)) {
                 return named.computeIfAbsent(text, name -> new Segment<>());
             }
-            names.add(name(text));
-            if (!suffix(text).isEmpty()) {
-                return bySuffix.computeIfAbsent(suffix(text), _ -> new Segment<>());
+            names.add(PathVariables.name(text));
+            if (!PathVariables.suffix(text).isEmpty()) {
+                return bySuffix.computeIfAbsent(PathVariables.suffix(text), _ -> new Segment<>());
             }
             if (variable == null) {
                 variable = new Segment<>();
