@@ -3,9 +3,14 @@ package io.doudou.http;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
+import java.util.Locale;
 
 /** Adds the headers {@code Deprecation} and {@code Sunset}, unless the handler throws. */
 final class DeprecatedHandler implements Handler {
+
+    /** Unlike RFC 1123, HTTP requires two digits for the day. */
+    private static final DateTimeFormatter HTTP_DATE =
+            DateTimeFormatter.ofPattern("EEE, dd MMM uuuu '00:00:00 GMT'", Locale.US);
 
     private final Handler handler;
     private final String deprecation;
@@ -21,11 +26,7 @@ final class DeprecatedHandler implements Handler {
                 since.isEmpty()
                         ? ""
                         : "@" + LocalDate.parse(since).atStartOfDay().toEpochSecond(ZoneOffset.UTC);
-        this.sunset =
-                sunset.isEmpty()
-                        ? ""
-                        : DateTimeFormatter.RFC_1123_DATE_TIME.format(
-                                LocalDate.parse(sunset).atStartOfDay(ZoneOffset.UTC));
+        this.sunset = sunset.isEmpty() ? "" : HTTP_DATE.format(LocalDate.parse(sunset));
     }
 
     @Override

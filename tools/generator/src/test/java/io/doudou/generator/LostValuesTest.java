@@ -37,11 +37,14 @@ class LostValuesTest {
                 String getItems(Optional<Filter> filter);
                 @Patch("/owner") void edit(Edit edit);
                 Reply<String> postImport();
+                @Deprecated @Sunset("2027-06-01")
+                String getPrice(@Default("007") int a, @Default(".5") double b, @Default("+5") int c);
 
                 class Served implements Shop {
                     public Served() {}
                     public String getItems(Optional<Filter> filter) { return filter.toString(); }
                     public void edit(Edit edit) {}
+                    @Deprecated public String getPrice(int a, double b, int c) { return a + " " + b + " " + c; }
                     public Reply<String> postImport() { return Reply.of("a").withStatus(202).withTag("v1"); }
                 }
             }
@@ -58,6 +61,20 @@ class LostValuesTest {
         shop =
                 ServedFixture.of(
                         Compiled.file(source(output, SHOP)), "shop.Shop", "shop.Shop$Served");
+    }
+
+    @Test
+    void aDefaultMayBeSpeltAsJsonDoesNotAllow() throws Exception {
+        assertThat(shop.send("GET", "/price", "").body()).contains("7 0.5 5");
+        assertThat(output.resolve("shop/Shop.openapi.json"))
+                .content()
+                .contains("\"default\": 7", "\"default\": 0.5", "\"default\": 5");
+    }
+
+    @Test
+    void theDayOfASunsetHasTwoDigits() throws Exception {
+        assertThat(shop.send("GET", "/price?a=1&b=1&c=1", "").headers().firstValue("Sunset"))
+                .contains("Tue, 01 Jun 2027 00:00:00 GMT");
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.doudou.codec.tree.Json;
 import io.doudou.codec.tree.MalformedJsonException;
 import io.doudou.codec.tree.TreeParser;
 
+import java.math.BigDecimal;
 import java.util.Optional;
 
 /** The value of {@code @Example}: plain text for scalars and enums, and JSON for other types. */
@@ -19,6 +20,15 @@ public final class ExampleText {
     /** Whether examples of this type are written as JSON. */
     public static boolean isJson(Type type) {
         return !(type instanceof Type.Scalar || type instanceof Type.EnumRef);
+    }
+
+    /** Spells a number such as {@code +5}, {@code 007} or {@code .5} as JSON does. */
+    public static String canonical(String text, TypeUse use) {
+        return subject(use).type() instanceof Type.Scalar scalar
+                        && scalar.kind().isNumber()
+                        && json(text).isEmpty()
+                ? new BigDecimal(text).toString()
+                : text;
     }
 
     /** The JSON of an example; empty if the text is not JSON. */

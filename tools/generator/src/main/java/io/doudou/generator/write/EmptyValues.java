@@ -4,6 +4,7 @@ import com.palantir.javapoet.CodeBlock;
 
 import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Declaration;
+import io.doudou.generator.model.ExampleText;
 import io.doudou.generator.model.ScalarKind;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
@@ -22,7 +23,11 @@ final class EmptyValues {
     /** The initial value of a component's local variable. */
     static CodeBlock initial(Component component, Service service, CodecNames names) {
         var use = component.use();
-        var declared = component.hints().defaultValue();
+        var declared =
+                component
+                        .hints()
+                        .defaultValue()
+                        .map(text -> ExampleText.canonical(text, component.use()));
         if (declared.isPresent()) {
             return defaultValue(declared.get(), use.type(), names);
         }

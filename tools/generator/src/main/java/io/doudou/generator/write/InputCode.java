@@ -8,6 +8,7 @@ import io.doudou.generator.model.BodyKind;
 import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Constraint;
 import io.doudou.generator.model.Declaration;
+import io.doudou.generator.model.ExampleText;
 import io.doudou.generator.model.Limit;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Parameter;
@@ -205,7 +206,11 @@ final class InputCode {
 
     private CodeBlock readExpression(Parameter parameter, boolean required) {
         var use = parameter.use();
-        var defaultValue = parameter.hints().defaultValue();
+        var defaultValue =
+                parameter
+                        .hints()
+                        .defaultValue()
+                        .map(text -> ExampleText.canonical(text, parameter.use()));
         if (defaultValue.isPresent() && parameter.hints().omitsNull()) {
             return CodeBlock.of(
                     "$1T.requireNonNullElse(input.$2L($3S).ifGiven($4L), $4L.parse($5S))",

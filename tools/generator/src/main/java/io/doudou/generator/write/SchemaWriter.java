@@ -94,7 +94,8 @@ final class SchemaWriter {
                 !(type instanceof Type.Scalar scalar)
                         || scalar.quoted()
                         || !(scalar.kind().isNumber() || scalar.kind() == ScalarKind.BOOLEAN);
-        return isText ? new Json.Text(text) : new Json.Literal(text);
+        var canonical = ExampleText.canonical(text, use);
+        return isText ? new Json.Text(canonical) : new Json.Literal(canonical);
     }
 
     /** Adds the named schema of a declaration, and those of a sealed interface's variants. */
