@@ -52,6 +52,7 @@ class RefusedRecordsTest {
                     @Table record Wrong(@Id long id, Object any) {}                       | Object
                     @Table record Wrong(@Id long id, State state) { interface State extends io.doudou.codec.OpenEnum {} } | write State.Known
                     @Table record Wrong(@Id long id, @Embedded String text) {}            | only a record can be embedded
+                    @Table record Wrong(@Id long id, @Embedded Link link) { record Link(@Embedded Link next) {} } | Link embeds itself
                     @Table record Wrong<T>(@Id long id) {}                                | must not have type parameters
                     @Table record Wrong(@Id @GeneratedValue String id) {}                 | generates only integers
                     @Table record Wrong(@Id long id, @Column(secondPrecision = 3) java.time.Instant at) {} | timestamp(3)

@@ -54,6 +54,7 @@ public final class TableReader extends ModelReader {
     private final Set<String> constants = new HashSet<>();
     private final List<Method> jsonColumnMethods = new ArrayList<>();
     private final List<TypeElement> rows = new ArrayList<>();
+    private final Set<TypeElement> embedding = new HashSet<>();
     private final RuleReader rules;
 
     public TableReader(Elements elements, Options options) {
@@ -138,11 +139,23 @@ public final class TableReader extends ModelReader {
         if (component.asType() instanceof DeclaredType declared
                 && declared.asElement() instanceof TypeElement type
                 && type.getKind() == ElementKind.RECORD) {
-            return new Table.Embedded(name, JavaNames.of(type), parts(type, here));
+            return new Table.Embedded(name, JavaNames.of(type), embeddedParts(type, here));
         }
         reading.reportError(
                 here, "only a record can be embedded: write a record, or drop @Embedded");
         return new Table.Embedded(name, new JavaName("", List.of("?")), List.of());
+    }
+
+    private List<Table.Part> embeddedParts(TypeElement record, Site here) {
+        if (!embedding.add(record)) {
+            reading.reportError(
+                    here,
+                    record.getSimpleName() + " embeds itself: drop @Embedded to store it as JSON");
+            return List.of();
+        }
+        var parts = parts(record, here);
+        embedding.remove(record);
+        return parts;
     }
 
     private Table.Column column(
