@@ -68,8 +68,9 @@ public record MicroError(String id, int code, String detail) {
                 case "id" -> id = in.getValueAsString("");
                 case "code" -> code = in.getValueAsInt();
                 case "detail" -> detail = in.getValueAsString("");
-                default -> in.skipChildren();
+                default -> {}
             }
+            in.skipChildren();
         }
         return new MicroError(id, code, detail);
     }

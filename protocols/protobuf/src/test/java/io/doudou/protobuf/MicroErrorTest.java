@@ -49,6 +49,12 @@ class MicroErrorTest {
     }
 
     @Test
+    void aMemberOfAnotherTypeDoesNotHideTheOthers() {
+        assertThat(MicroError.parse("{\"id\":{\"code\":401},\"code\":404,\"detail\":\"gone\"}"))
+                .isEqualTo(new MicroError("", 404, "gone"));
+    }
+
+    @Test
     void errorsRoundTripAndZeroFieldsMayBeOmitted() {
         var error = new MicroError("greeter", 409, "taken <ü>");
         assertThat(MicroError.parse(error.json())).isEqualTo(error);
