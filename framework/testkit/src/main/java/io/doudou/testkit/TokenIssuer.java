@@ -4,6 +4,7 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 
 import io.doudou.api.Api;
+import io.doudou.codec.JsonWriter;
 import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
@@ -316,7 +317,8 @@ public final class TokenIssuer implements AutoCloseable {
     }
 
     private static String quoted(Object text) {
-        return '"' + text.toString().replace("\\", "\\\\").replace("\"", "\\\"") + '"';
+        return new String(
+                JsonWriter.write(JsonWriter::any, text.toString()), StandardCharsets.UTF_8);
     }
 
     /** A code that the login page has issued. */
