@@ -3,6 +3,7 @@ package io.doudou.cli.example;
 import io.doudou.codec.tree.Json;
 
 import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -304,17 +305,20 @@ final class Examples {
         var number = number(request);
         return Expression.text(
                 switch (kind) {
-                    case LONG -> whole(number) + "L";
+                    case LONG -> whole(request) + "L";
                     case FLOAT -> number.toPlainString() + "f";
                     case DOUBLE -> fraction(number);
-                    case BYTE -> "(byte) " + whole(number);
-                    case SHORT -> "(short) " + whole(number);
-                    default -> whole(number);
+                    case BYTE -> "(byte) " + whole(request);
+                    case SHORT -> "(short) " + whole(request);
+                    default -> whole(request);
                 });
     }
 
-    private static String whole(BigDecimal number) {
-        return number.toBigInteger().toString();
+    private static String whole(ValueRequest request) {
+        var number = number(request);
+        var cut = number.setScale(0, RoundingMode.DOWN);
+        return (request.limits().allows(cut) ? cut : number.setScale(0, RoundingMode.UP))
+                .toPlainString();
     }
 
     private static String fraction(BigDecimal number) {
@@ -346,7 +350,7 @@ final class Examples {
             case "java.math.BigDecimal" ->
                     constructorCall(element, Expression.quoted(number(request).toPlainString()));
             case "java.math.BigInteger" ->
-                    constructorCall(element, Expression.quoted(whole(number(request))));
+                    constructorCall(element, Expression.quoted(whole(request)));
             case "java.util.Optional" -> optional(request, element, type);
             case "java.util.OptionalInt" ->
                     create(element, ".of", primitive(request, TypeKind.INT));
