@@ -3,7 +3,6 @@ package io.doudou.cli.table;
 import static java.util.stream.Collectors.joining;
 
 import io.doudou.cli.project.Failure;
-import io.doudou.cli.project.Names;
 import io.doudou.data.DatabaseAddress;
 import io.doudou.data.DatabaseOptions;
 import io.doudou.data.schema.Catalog;
@@ -75,13 +74,8 @@ public record TestTables(ProjectTables records) {
     String classes(String packageName) {
         return records.records().stream()
                 .map(RecordDescription::record)
-                .map(name -> isIn(packageName, name) ? Names.simpleName(name) : name)
+                .map(name -> RecordNames.nameIn(packageName, name))
                 .map(name -> name + ".class")
                 .collect(joining(", "));
-    }
-
-    private static boolean isIn(String packageName, String type) {
-        return type.equals(
-                packageName.isEmpty() ? type : packageName + "." + Names.simpleName(type));
     }
 }
