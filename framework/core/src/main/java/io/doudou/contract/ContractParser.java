@@ -227,7 +227,7 @@ final class ContractParser {
         if (other != null && !other.equals(member.name())) {
             throw error(
                     line.number(),
-                    "%s and %s both have number %d%s"
+                    "%s and %s both have number %s%s"
                             .formatted(
                                     Words.of(other),
                                     Words.of(member.name()),

@@ -136,7 +136,7 @@ final class MemberComparison {
                 && old.number() != Member.NO_NUMBER
                 && now.number() != Member.NO_NUMBER) {
             var change =
-                    "changed its number in protobuf from %d to %d"
+                    "changed its number in protobuf from %s to %s"
                             .formatted(old.number(), now.number());
             var remedy =
                     now.has(Attribute.FIXED)
@@ -198,7 +198,7 @@ final class MemberComparison {
                         .findFirst();
         if (owner.isPresent()) {
             var change =
-                    "has the number %d of the removed %s"
+                    "has the number %s of the removed %s"
                             .formatted(now.number(), owner.get().name());
             report(now, now, change, "Choose another number", Direction.BOTH);
         } else if (now.kind().isAlternative()) {

@@ -17,7 +17,7 @@ final class NetworkChecks {
         try (var channel = SocketChannel.open()) {
             channel.connect(address);
         } catch (IOException refused) {
-            throw new IOException("%s:%d: %s".formatted(host, port, reason(refused)), refused);
+            throw new IOException("%s:%s: %s".formatted(host, port, reason(refused)), refused);
         }
     }
 

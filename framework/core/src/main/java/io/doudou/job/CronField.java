@@ -34,7 +34,7 @@ record CronField(String name, int min, int max, List<String> names) {
         }
         if (from > to) {
             throw new IllegalArgumentException(
-                    "the range \"%s\" of the %s runs backwards; write two ranges, such as %d-%d,%d-%d"
+                    "the range \"%s\" of the %s runs backwards; write two ranges, such as %s-%s,%s-%s"
                             .formatted(part, name, from, max, min, to));
         }
         for (int value = from; value <= to; value += step) {
@@ -64,7 +64,7 @@ record CronField(String name, int min, int max, List<String> names) {
 
     private IllegalArgumentException invalid(String part) {
         return new IllegalArgumentException(
-                "\"%s\" is not a valid %s; write * or values from %d to %d, such as %d,%d or %d-%d"
+                "\"%s\" is not a valid %s; write * or values from %s to %s, such as %s,%s or %s-%s"
                         .formatted(part, name, min, max, min, min + 1, min, max));
     }
 }

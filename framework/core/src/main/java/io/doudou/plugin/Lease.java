@@ -20,7 +20,7 @@ public record Lease(Duration ttl, Duration interval) {
     public Lease {
         if (interval.compareTo(ttl) >= 0) {
             throw new IllegalArgumentException(
-                    "%s is %d ms, but must be shorter than %s, which is %d ms"
+                    "%s is %s ms, but must be shorter than %s, which is %s ms"
                             .formatted(
                                     PluginOptions.REGISTER_INTERVAL.key(),
                                     interval.toMillis(),

@@ -218,7 +218,7 @@ public final class Worker implements AutoCloseable {
             failingSince = Optional.empty();
         }
         if (failures > 0) {
-            log(Level.INFO, "%s has recovered after %d failures".formatted(name, failures), null);
+            log(Level.INFO, "%s has recovered after %s failures".formatted(name, failures), null);
         }
     }
 

@@ -164,7 +164,7 @@ public final class Column<T> {
         if (bytes.length > size.length() && size.length() > 0) {
             throw new ValueRefused(
                     name,
-                    "holds at most %d bytes, but got %d".formatted(size.length(), bytes.length));
+                    "holds at most %s bytes, but got %s".formatted(size.length(), bytes.length));
         }
     }
 
@@ -217,7 +217,7 @@ public final class Column<T> {
         if (number.precision() > SQLITE_DIGITS) {
             throw new ValueRefused(
                     name,
-                    "holds numbers of at most %d digits in SQLite, but got %s"
+                    "holds numbers of at most %s digits in SQLite, but got %s"
                             .formatted(SQLITE_DIGITS, number.toPlainString()));
         }
     }
@@ -230,7 +230,7 @@ public final class Column<T> {
             var shown = end < text.length() ? text.substring(0, end) + "..." : text;
             throw new ValueRefused(
                     name,
-                    "holds at most %d characters, but got %d: \"%s\""
+                    "holds at most %s characters, but got %s: \"%s\""
                             .formatted(size.length(), length, shown));
         }
     }
@@ -241,7 +241,7 @@ public final class Column<T> {
                 || number.precision() - number.scale() > size.precision() - size.scale()) {
             throw new ValueRefused(
                     name,
-                    "holds numbers with at most %d digits before and %d after the point, but"
+                    "holds numbers with at most %s digits before and %s after the point, but"
                                     .formatted(size.precision() - size.scale(), size.scale())
                             + " got "
                             + number);

@@ -59,7 +59,7 @@ final class ConnectionPool implements AutoCloseable {
             var reason = timeout.getCause() instanceof SQLException cause ? cause : timeout;
             var failure = connector.outage().orElse(reason);
             throw new DatabaseUnavailable(
-                    "no connection to the %s database within %d ms: %s"
+                    "no connection to the %s database within %s ms: %s"
                             .formatted(
                                     dialect.product(),
                                     source.getConnectionTimeout(),

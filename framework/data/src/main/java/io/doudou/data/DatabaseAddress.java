@@ -64,7 +64,7 @@ public record DatabaseAddress(String url, String user, String password) {
         var driver = settings.get(DatabaseOptions.DRIVER);
         int port = settings.get(DatabaseOptions.PORT);
         var location =
-                "%s:%d/%s"
+                "%s:%s/%s"
                         .formatted(
                                 settings.get(DatabaseOptions.HOST),
                                 port == 0 ? driver.port() : port,

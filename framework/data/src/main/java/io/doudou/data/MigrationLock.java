@@ -107,7 +107,7 @@ final class MigrationLock implements AutoCloseable {
 
     private static SQLException timedOut(Duration limit, SQLException cause) {
         return new SQLException(
-                "another program has been migrating for %d seconds; FLYWAY_LOCK_RETRY_COUNT sets how long to wait"
+                "another program has been migrating for %s seconds; FLYWAY_LOCK_RETRY_COUNT sets how long to wait"
                         .formatted(limit.toSeconds()),
                 cause);
     }

@@ -15,7 +15,7 @@ public record Page(int number, int size) {
     public Page {
         if (number < 1 || size < 0) {
             throw new PageRefused(
-                    "page %d of %d rows: the number must be at least 1, and the size at least 0"
+                    "page %s of %s rows: the number must be at least 1, and the size at least 0"
                             .formatted(number, size));
         }
     }

@@ -58,6 +58,6 @@ record PageLimit(int rowsMax, boolean isConfigured) {
 
     private PageRefused refusal(int size, int min) {
         return new PageRefused(
-                "a page has %d to %d rows, but %d were requested".formatted(min, rowsMax, size));
+                "a page has %s to %s rows, but %s were requested".formatted(min, rowsMax, size));
     }
 }

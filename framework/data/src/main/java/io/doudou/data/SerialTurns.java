@@ -33,7 +33,7 @@ final class SerialTurns {
         if (!acquire(millis)) {
             var reason =
                     "H2 runs serializable transactions one at a time, and the others did not end"
-                            + " within %d ms: keep them short".formatted(millis);
+                            + " within %s ms: keep them short".formatted(millis);
             throw limit.isPresent()
                     ? new TransactionTimedOut(reason, null)
                     : new TransactionConflict(reason, null);

@@ -246,7 +246,7 @@ final class SilenceWatch {
         var connection = wait.connection();
         if (connection.judge(wait, seemsInVain) >= STRIKES) {
             var reason =
-                    "a database connection was closed after %d s of silence, because %s"
+                    "a database connection was closed after %s s of silence, because %s"
                             .formatted(connection.currentWait().seconds(), evidence);
             LOG.log(Level.WARNING, reason);
             renewPool.run();

@@ -89,7 +89,7 @@ final class SortLength {
                 long max = database.direct(SortLength::bytes) / BYTES_PER_CHARACTER;
                 if (text.codePointCount(0, text.length()) >= max) {
                     throw new PageRefused(
-                            ("a cursor cannot follow a string of %d or more characters, because the"
+                            ("a cursor cannot follow a string of %s or more characters, because the"
                                  + " server sorts by no more: sort by another column, or raise"
                                  + " max_sort_length")
                                     .formatted(max));

@@ -121,7 +121,7 @@ final class ValueChecks {
         year(year, dialect);
         if (year < 1 && !dialect.isEmbedded() && MonthDay.from(date).equals(MonthDay.of(2, 29))) {
             throw new UnfitValue(
-                    "cannot hold February 29 of the year %d in %s"
+                    "cannot hold February 29 of the year %s in %s"
                             .formatted(year, dialect.product()));
         }
     }
@@ -138,7 +138,7 @@ final class ValueChecks {
         int max = dialect == Dialect.POSTGRES ? POSTGRES_YEAR_MAX : FOUR_DIGITS_MAX;
         if (year < min || year > max) {
             throw new UnfitValue(
-                    "holds years from %d to %d in %s, but got %d"
+                    "holds years from %s to %s in %s, but got %s"
                             .formatted(min, max, dialect.product(), year));
         }
     }

@@ -142,7 +142,7 @@ final class PublicTools {
                 } else {
                     if (name.length() > PORTABLE_CHARS_MAX) {
                         problems.add(
-                                "the tool %s has more than %d characters, which many agents refuse; shorten it with @Tool(\"...\")"
+                                "the tool %s has more than %s characters, which many agents refuse; shorten it with @Tool(\"...\")"
                                         .formatted(name, PORTABLE_CHARS_MAX));
                     }
                     tool(service, entry).ifPresent(tool -> offered.put(name, tool));

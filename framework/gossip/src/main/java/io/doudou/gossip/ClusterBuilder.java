@@ -140,7 +140,7 @@ public final class ClusterBuilder {
                         ? "the cluster is OPEN: without a key (GDD_MEM_KEY) any host that reaches"
                                 + " the port is trusted"
                         : "encrypted with " + config.envelope().keyRing().keys().getFirst();
-        return "listens on %s port %d, advertised as %s; %s"
+        return "listens on %s port %s, advertised as %s; %s"
                 .formatted(OwnAddress.text(config.bind()), sockets.port(), config.host(), trust);
     }
 }

@@ -42,7 +42,7 @@ final class ClusterLog {
     void change(String message) {
         if (ticker.nanos() - secondNanos >= SECOND_NANOS) {
             if (changes > CHANGES_PER_SECOND) {
-                info("and %d more changes of members".formatted(changes - CHANGES_PER_SECOND));
+                info("and %s more changes of members".formatted(changes - CHANGES_PER_SECOND));
             }
             secondNanos = ticker.nanos();
             changes = 0;

@@ -93,7 +93,7 @@ record Sockets(DatagramChannel datagrams, ServerSocketChannel connections)
 
     private static UncheckedIOException refusal(InetAddress address, int port, BindException e) {
         return new UncheckedIOException(
-                "cannot listen on %s, port %d (%s): another process has the port, or the address"
+                "cannot listen on %s, port %s (%s): another process has the port, or the address"
                                 .formatted(OwnAddress.text(address), port, e.getMessage())
                         + " is not this machine's; choose GDD_MEM_PORT or GDD_MEM_BIND",
                 e);

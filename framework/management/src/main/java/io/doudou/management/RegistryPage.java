@@ -48,7 +48,7 @@ final class RegistryPage {
             throw new Fault(
                     503,
                     "registry.watchers",
-                    "The limit of %d watchers is reached; poll registry.json instead."
+                    "The limit of %s watchers is reached; poll registry.json instead."
                             .formatted(WATCHERS_MAX));
         }
         var events = new RegistryEvents(this::snapshot, ticker, isOpen, watcherPermits::release);

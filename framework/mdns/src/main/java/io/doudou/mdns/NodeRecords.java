@@ -57,7 +57,7 @@ record NodeRecords(
             return less;
         }
         throw new IllegalArgumentException(
-                "node %s of service %s needs a message of %d bytes, but the limit is %d: announce less metadata"
+                "node %s of service %s needs a message of %s bytes, but the limit is %s: announce less metadata"
                         .formatted(
                                 node.id(),
                                 node.payload().service(),
@@ -132,7 +132,7 @@ record NodeRecords(
         var whole = name + "." + parent;
         if (name.isEmpty() || name.indexOf('\\') >= 0 || !DnsNames.isName(whole)) {
             throw new IllegalArgumentException(
-                    "\"%s\" cannot be a name in %s: each label needs 1 to %d bytes and no backslash, and the whole name at most %d bytes"
+                    "\"%s\" cannot be a name in %s: each label needs 1 to %s bytes and no backslash, and the whole name at most %s bytes"
                             .formatted(
                                     name,
                                     parent,

@@ -127,7 +127,7 @@ public final class ExitGuard {
         }
         try {
             report.accept(
-                    "the program has not stopped after %d s and is being terminated; %s"
+                    "the program has not stopped after %s s and is being terminated; %s"
                             .formatted(limit.toSeconds() - REPORT_SECONDS_MAX, describeHang()));
             flush.run();
         } finally {

@@ -24,7 +24,7 @@ final class CallerEntries {
         var entries = LoginOptions.parts(settings.get(option));
         for (int i = 0; i < entries.size(); i++) {
             var entry = entries.get(i);
-            var which = "entry %d of %s".formatted(i + 1, option.key());
+            var which = "entry %s of %s".formatted(i + 1, option.key());
             if (COMMENT.matcher(entry).find()) {
                 throw new IllegalArgumentException(
                         which + " has a comment, which is not supported; delete it");

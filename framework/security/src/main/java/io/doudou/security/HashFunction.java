@@ -64,7 +64,7 @@ sealed interface HashFunction {
         public Argon2id {
             if (kibibytes > KIBIBYTES_MAX || passes > PASSES_MAX) {
                 throw new IllegalArgumentException(
-                        "the stored password hash has m=%d,t=%d, but at most m=%d,t=%d is supported"
+                        "the stored password hash has m=%s,t=%s, but at most m=%s,t=%s is supported"
                                 .formatted(kibibytes, passes, KIBIBYTES_MAX, PASSES_MAX));
             }
         }
@@ -116,7 +116,7 @@ sealed interface HashFunction {
         public Bcrypt {
             if (cost < COST_MIN || cost > COST_MAX) {
                 throw new IllegalArgumentException(
-                        "the stored password hash has the cost %d, but only %d to %d is supported"
+                        "the stored password hash has the cost %s, but only %s to %s is supported"
                                 .formatted(cost, COST_MIN, COST_MAX));
             }
         }

@@ -71,7 +71,7 @@ final class LoginCookies {
      * it when a link of another site leads here, but not with that site's POST forms and scripts.
      */
     String set(Request request, String suffix, String value, Duration lifetime) {
-        return "%s=%s; Path=%s; Max-Age=%d; HttpOnly; SameSite=Lax%s"
+        return "%s=%s; Path=%s; Max-Age=%s; HttpOnly; SameSite=Lax%s"
                 .formatted(
                         name(request, suffix),
                         value,

@@ -38,7 +38,7 @@ final class Secrets {
             var parts = text.split(":", 3);
             if (parts.length < 2 || parts[0].isBlank() || parts[1].isBlank()) {
                 throw new IllegalArgumentException(
-                        "entry %d of %s must be NAME:SECRET:ROLES, such as shop:secret:reader"
+                        "entry %s of %s must be NAME:SECRET:ROLES, such as shop:secret:reader"
                                 .formatted(entries.size() + 1, option.key()));
             }
             var roles = parts.length < 3 ? Set.<String>of() : roles(parts[2]);
@@ -59,7 +59,7 @@ final class Secrets {
                             : option.equals(LoginOptions.API_KEYS);
             if (conflicts && MessageDigest.isEqual(entries.get(i).hash(), last.hash())) {
                 throw new IllegalArgumentException(
-                        "entries %d and %d of %s have the same secret, so the first would get the rights of the second; change or remove one"
+                        "entries %s and %s of %s have the same secret, so the first would get the rights of the second; change or remove one"
                                 .formatted(i + 1, entries.size(), option.key()));
             }
         }

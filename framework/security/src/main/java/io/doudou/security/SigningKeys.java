@@ -108,7 +108,7 @@ final class SigningKeys {
 
     private static IllegalArgumentException unusable(int number) {
         return new IllegalArgumentException(
-                "key %d of %s must be a private RSA key of at least %d bits, in PKCS #8; %s"
+                "key %s of %s must be a private RSA key of at least %s bits, in PKCS #8; %s"
                         .formatted(number, LoginOptions.SIGNING_KEYS.key(), BITS_MIN, ADVICE));
     }
 

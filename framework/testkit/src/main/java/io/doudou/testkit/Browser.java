@@ -198,7 +198,7 @@ public final class Browser implements AutoCloseable {
         send(
                 session,
                 "Emulation.setDeviceMetricsOverride",
-                "{\"width\":%d,\"height\":%d,\"deviceScaleFactor\":1,\"mobile\":false}"
+                "{\"width\":%s,\"height\":%s,\"deviceScaleFactor\":1,\"mobile\":false}"
                         .formatted(width, height));
     }
 
@@ -237,7 +237,7 @@ public final class Browser implements AutoCloseable {
         pendingResponses.put(id, response);
         var target = session.isEmpty() ? "" : ",\"sessionId\":\"" + session + "\"";
         var command =
-                "{\"id\":%d,\"method\":\"%s\",\"params\":%s%s}"
+                "{\"id\":%s,\"method\":\"%s\",\"params\":%s%s}"
                         .formatted(id, method, arguments, target);
         socket.sendText(command, true).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         return response.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);

@@ -64,7 +64,7 @@ public final class ManualTicker implements Ticker {
             var left = end - Ticker.system().nanos();
             if (left <= 0) {
                 throw new AssertionError(
-                        "%d threads sleep on the clock after %s, instead of %d"
+                        "%s threads sleep on the clock after %s, instead of %s"
                                 .formatted(sleepers(), Durations.format(limit), count));
             }
             TimeUnit.NANOSECONDS.timedWait(this, left);

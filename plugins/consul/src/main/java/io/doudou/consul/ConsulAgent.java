@@ -166,7 +166,7 @@ final class ConsulAgent implements AutoCloseable {
                     default -> "";
                 };
         return new Unreachable(
-                "%s does not %s: %d %s%s"
+                "%s does not %s: %s %s%s"
                         .formatted(agent, action, response.status(), response.reason(), hint));
     }
 

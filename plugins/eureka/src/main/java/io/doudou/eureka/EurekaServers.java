@@ -143,7 +143,7 @@ final class EurekaServers implements AutoCloseable {
     /** Maps an error response to an exception: {@link Unreachable} if it is transient. */
     private RuntimeException refusal(HttpResponse<byte[]> response) {
         var status = response.statusCode();
-        var message = "%s refuses: %d%s".formatted(servers, status, explanation(response));
+        var message = "%s refuses: %s%s".formatted(servers, status, explanation(response));
         var isRetryable =
                 status / 100 != 4
                         || status == REQUEST_TIMEOUT

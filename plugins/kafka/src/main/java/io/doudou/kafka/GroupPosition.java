@@ -288,7 +288,7 @@ final class GroupPosition implements Position {
         if (TOPIC_ID.matcher(idIn(origin)).matches() && !idIn(origin).equals(topicId.toString())) {
             LOG.log(
                     Level.WARNING,
-                    "the group %s continues %s at offset %d, which was committed for another topic of that name, as after a move from another cluster"
+                    "the group %s continues %s at offset %s, which was committed for another topic of that name, as after a move from another cluster"
                             .formatted(group, partition, origin.offset()));
         }
         client.seek(partition, origin.offset());

@@ -162,7 +162,7 @@ final class LogSubscription implements Subscription {
     private SubscriptionStatus held(SubscriptionStatus status, Hold hold) {
         var record = hold.item.record;
         var reason =
-                "%s is held at partition %d, offset %d, until that record is handled or its dead letter can be stored: %s"
+                "%s is held at partition %s, offset %s, until that record is handled or its dead letter can be stored: %s"
                         .formatted(
                                 record.topic(),
                                 record.partition(),

@@ -125,7 +125,7 @@ final class MessageEncoding {
             return Message.of(own, body);
         } catch (IllegalArgumentException tooLarge) {
             var why =
-                    "the record at partition %d, offset %d of %s is too large for a message: %s"
+                    "the record at partition %s, offset %s of %s is too large for a message: %s"
                             .formatted(
                                     record.partition(),
                                     record.offset(),

@@ -73,7 +73,7 @@ final class Publishing implements AutoCloseable {
             await(send(topics.name(topic), encoder, end), left(end));
         } catch (TimeoutException late) {
             throw new Unknown(
-                    "%s: Kafka did not confirm the message within %d ms; %s"
+                    "%s: Kafka did not confirm the message within %s ms; %s"
                             .formatted(topic, timeout.toMillis(), HINT),
                     late);
         } catch (ExecutionException failed) {

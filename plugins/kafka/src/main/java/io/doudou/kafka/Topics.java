@@ -154,7 +154,7 @@ final class Topics {
                     : new IllegalStateException(failed);
         } catch (java.util.concurrent.TimeoutException late) {
             throw new Unreachable(
-                    "%s: Kafka at %s did not respond within %d ms"
+                    "%s: Kafka at %s did not respond within %s ms"
                             .formatted(topic, requests.servers(), timeout.toMillis()),
                     late);
         }

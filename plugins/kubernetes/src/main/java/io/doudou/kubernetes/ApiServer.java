@@ -127,7 +127,7 @@ final class ApiServer implements AutoCloseable {
      */
     void watch(String version, Runnable accepted, Consumer<String> event) throws Gone {
         var query =
-                "?watch=1&allowWatchBookmarks=true&timeoutSeconds=%d&resourceVersion=%s"
+                "?watch=1&allowWatchBookmarks=true&timeoutSeconds=%s&resourceVersion=%s"
                         .formatted(watch.toSeconds(), version);
         var limit = watch.plus(timeout);
         var isAccepted = new AtomicBoolean();
@@ -204,7 +204,7 @@ final class ApiServer implements AutoCloseable {
                 };
         var reason = body.substring(0, Math.min(body.length(), REASON_CHARS_MAX)).strip();
         return new Unreachable(
-                "%s refuses to list its services%s: %d %s".formatted(server, hint, status, reason));
+                "%s refuses to list its services%s: %s %s".formatted(server, hint, status, reason));
     }
 
     /** Aborts pending requests. */

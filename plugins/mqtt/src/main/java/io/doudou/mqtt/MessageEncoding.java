@@ -90,7 +90,7 @@ final class MessageEncoding {
     static void requireText(String what, String text) {
         if (text.getBytes(StandardCharsets.UTF_8).length > TEXT_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "%s is longer than the %d bytes that MQTT takes"
+                    "%s is longer than the %s bytes that MQTT takes"
                             .formatted(what, TEXT_BYTES_MAX));
         }
         var forbidden = text.codePoints().filter(MessageEncoding::isForbidden).findFirst();

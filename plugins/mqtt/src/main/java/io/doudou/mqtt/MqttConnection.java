@@ -322,7 +322,7 @@ final class MqttConnection implements AutoCloseable {
     /** The exception for a request that could not be sent in time. */
     Unreachable timedOut(String action, long waitMillis) {
         return new Unreachable(
-                "cannot %s: MQTT at %s did not respond within %d ms"
+                "cannot %s: MQTT at %s did not respond within %s ms"
                         .formatted(action, address, waitMillis));
     }
 
@@ -401,7 +401,7 @@ final class MqttConnection implements AutoCloseable {
                     refusal(action, "reason " + code);
             default ->
                     new Unreachable(
-                            "MQTT at %s cannot %s now: reason %d%s"
+                            "MQTT at %s cannot %s now: reason %s%s"
                                     .formatted(address, action, code, quota(code)));
         };
     }

@@ -50,7 +50,7 @@ record ServerLimits(long packetBytesMax, boolean isRetaining) {
         }
         if (packetBytesMax < Long.MAX_VALUE && packetBytes(topic, message) > packetBytesMax) {
             throw new TooLarge(
-                    "a message to %s takes %d bytes, but MQTT at %s accepts packets of %d; Mosquitto calls that max_packet_size"
+                    "a message to %s takes %s bytes, but MQTT at %s accepts packets of %s; Mosquitto calls that max_packet_size"
                             .formatted(
                                     topic, packetBytes(topic, message), address, packetBytesMax));
         }

@@ -74,7 +74,7 @@ final class MessageEncoding {
         }
         if (written.getAttributesCount() > ATTRIBUTES_MAX) {
             throw new IllegalArgumentException(
-                    "the headers take %d attributes of Pub/Sub, which accepts %d"
+                    "the headers take %s attributes of Pub/Sub, which accepts %s"
                             .formatted(written.getAttributesCount(), ATTRIBUTES_MAX));
         }
         if (message.bodyBytes() == 0 && written.getAttributesCount() == 0) {

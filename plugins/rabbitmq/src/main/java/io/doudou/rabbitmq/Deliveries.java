@@ -84,7 +84,7 @@ final class Deliveries {
         if (next.returns() >= SourceQueue.DELIVERY_LIMIT) {
             // At its next return, the server might drop it, or send it to other programs' queues.
             var reason =
-                    "delivery_limit: it came back %d times, and probably ends its receiver's process"
+                    "delivery_limit: it came back %s times, and probably ends its receiver's process"
                             .formatted(next.returns());
             var attempts = (int) Math.min(next.returns(), Integer.MAX_VALUE);
             ended(next, dispatcher.bury(next.message(), attempts, reason), beginNanos);

@@ -142,14 +142,14 @@ final class MessageEncoding {
             var nameBytes = header.getKey().getBytes(UTF_8).length;
             if (nameBytes > NAME_BYTES_MAX) {
                 throw new IllegalArgumentException(
-                        "the name of a header has %d bytes, but RabbitMQ takes %d"
+                        "the name of a header has %s bytes, but RabbitMQ takes %s"
                                 .formatted(nameBytes, NAME_BYTES_MAX));
             }
             bytes += nameBytes + header.getValue().getBytes(UTF_8).length + HEADER_OVERHEAD_BYTES;
         }
         if (bytes > HEADER_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "the headers have %d bytes, but RabbitMQ takes %d"
+                    "the headers have %s bytes, but RabbitMQ takes %s"
                             .formatted(bytes, HEADER_BYTES_MAX));
         }
     }

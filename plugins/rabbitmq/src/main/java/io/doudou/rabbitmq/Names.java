@@ -87,7 +87,7 @@ final class Names {
     static String exact(String queue) {
         if (!fits(queue)) {
             throw new IllegalArgumentException(
-                    "the name of a queue may have %d bytes in RabbitMQ, but is %s"
+                    "the name of a queue may have %s bytes in RabbitMQ, but is %s"
                             .formatted(BYTES_MAX, queue));
         }
         return queue;

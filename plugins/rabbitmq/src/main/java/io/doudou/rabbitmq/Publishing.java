@@ -107,7 +107,7 @@ final class Publishing implements AutoCloseable {
             String topic, Publication publication, Duration timeout) {
         withdraw(publication);
         var text =
-                "%s: RabbitMQ did not store the message within %d ms: %s"
+                "%s: RabbitMQ did not store the message within %s ms: %s"
                         .formatted(topic, timeout.toMillis(), reason);
         return publication.isSent ? new Unknown(text) : new Unreachable(text);
     }

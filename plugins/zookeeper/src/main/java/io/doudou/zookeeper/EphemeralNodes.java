@@ -56,7 +56,7 @@ final class EphemeralNodes implements RenewedNodes.Store {
         var bytes = path.getBytes(UTF_8).length + value.length + OVERHEAD_BYTES;
         if (bytes > REQUEST_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "%s has %d bytes, and ZooKeeper takes %d; the property jute.maxbuffer of servers and clients raises that"
+                    "%s has %s bytes, and ZooKeeper takes %s; the property jute.maxbuffer of servers and clients raises that"
                             .formatted(path, bytes, REQUEST_BYTES_MAX));
         }
     }

@@ -86,12 +86,12 @@ final class Ping implements Callable<Integer> {
     private static String failureMessage(
             PingSeries udp, PingSeries tcp, Seed address, String name) {
         if (tcp.hasResponse()) {
-            return "UDP is blocked on the way to %s or back: open port %d for UDP, too"
+            return "UDP is blocked on the way to %s or back: open port %s for UDP, too"
                     .formatted(address, address.port());
         }
         var who = name.isEmpty() ? address.toString() : "the member " + name;
         return udp.hasResponse()
-                ? "TCP is blocked on the way to %s: open port %d for TCP, too"
+                ? "TCP is blocked on the way to %s: open port %s for TCP, too"
                         .formatted(address, address.port())
                 : who + " does not respond; it stopped, or another one has its address";
     }

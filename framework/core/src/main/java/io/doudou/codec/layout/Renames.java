@@ -55,7 +55,7 @@ final class Renames {
                 && pair.ours().form() == MessageShape.Form.RECORD
                 && pair.theirs().field(pair.ours().fields().get(index).name()) == null) {
             throw new Malformed(
-                    "the sender's field %d, \"%s\", has another name in the receiver's version: keep the earlier name on the wire, as with @JsonName or @Query"
+                    "the sender's field %s, \"%s\", has another name in the receiver's version: keep the earlier name on the wire, as with @JsonName or @Query"
                             .formatted(field.number(), field.name()));
         }
     }

@@ -225,7 +225,7 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
         var key = message.header(Message.KEY).orElse("");
         if (key.length() > OutboxSchema.KEY_CHARS_MAX) {
             throw new IllegalArgumentException(
-                    "the key of a message has up to %d characters, but this one has %d"
+                    "the key of a message has up to %s characters, but this one has %s"
                             .formatted(OutboxSchema.KEY_CHARS_MAX, key.length()));
         }
         return key;
@@ -318,7 +318,7 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
         var backlog = dispatcher.backlog();
         if (backlog.failing() > 0) {
             throw new IllegalStateException(
-                    "%d events could not be delivered, and will be retried: %s"
+                    "%s events could not be delivered, and will be retried: %s"
                             .formatted(backlog.failing(), backlog.failure()));
         }
         var problems = new ArrayList<String>();

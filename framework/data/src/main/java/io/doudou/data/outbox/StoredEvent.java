@@ -84,7 +84,7 @@ record StoredEvent(
 
     @Override
     public String toString() {
-        return "event %d of %s%s".formatted(id, topic, key.isEmpty() ? "" : " with key " + key);
+        return "event %s of %s%s".formatted(id, topic, key.isEmpty() ? "" : " with key " + key);
     }
 
     /** A topic and a key. */

@@ -37,7 +37,7 @@ final class ColumnSql {
             case "CHAR" -> "varchar(1)";
             case "STRING" -> text(dialect, column.length());
             case "BYTES" -> bytes(dialect, column.length());
-            case "DECIMAL" -> "decimal(%d, %d)".formatted(column.precision(), column.scale());
+            case "DECIMAL" -> "decimal(%s, %s)".formatted(column.precision(), column.scale());
             case "BIG_INTEGER" -> "decimal(38, 0)";
             case "UUID" -> isNativeUuid(dialect) ? "uuid" : "char(36)";
             case "INSTANT", "OFFSET_DATE_TIME", "ZONED_DATE_TIME" -> instant(dialect);

@@ -123,7 +123,7 @@ final class RegistryFollower {
                 if (followed.size() >= SERVICES_MAX) {
                     listed();
                     throw new IllegalStateException(
-                            "the registry has more than %d services; name the public ones in %s"
+                            "the registry has more than %s services; name the public ones in %s"
                                     .formatted(SERVICES_MAX, RoutingOptions.SERVICES.key()));
                 }
                 follow(new Followed(name, registry, false));

@@ -98,7 +98,7 @@ final class LocalOffer {
             }
         }
         throw new IllegalArgumentException(
-                "the metadata of this node takes %d bytes, but the limit is %d: shorten the name or the root path of service %s"
+                "the metadata of this node takes %s bytes, but the limit is %s: shorten the name or the root path of service %s"
                         .formatted(bytes, META_BYTES_MAX, named.service()));
     }
 

@@ -92,7 +92,7 @@ final class PacketSealer {
     private void compound(List<byte[]> parts) {
         if (parts.isEmpty() || parts.size() > PacketCodec.PARTS_MAX) {
             throw new IllegalArgumentException(
-                    "a datagram has 1 to %d parts, not %d"
+                    "a datagram has 1 to %s parts, not %s"
                             .formatted(PacketCodec.PARTS_MAX, parts.size()));
         }
         body.put(Type.COMPOUND);
@@ -109,7 +109,7 @@ final class PacketSealer {
     private static byte[] checked(byte[] part) {
         if (part.length == 0 || part.length > PART_BYTES_MAX) {
             throw new IllegalArgumentException(
-                    "a part has 1 to %d bytes, not %d".formatted(PART_BYTES_MAX, part.length));
+                    "a part has 1 to %s bytes, not %s".formatted(PART_BYTES_MAX, part.length));
         }
         return part;
     }

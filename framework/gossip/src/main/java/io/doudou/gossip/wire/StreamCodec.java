@@ -103,7 +103,7 @@ public final class StreamCodec {
     private static void atMost(int max, int size, String what) {
         if (size > max) {
             throw new IllegalArgumentException(
-                    "%s of %d is above the limit of %d".formatted(what, size, max));
+                    "%s of %s is above the limit of %s".formatted(what, size, max));
         }
     }
 

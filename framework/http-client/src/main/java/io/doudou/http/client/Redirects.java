@@ -122,7 +122,7 @@ final class Redirects {
     /** The message leaves out the query, which may have a key or a signature. */
     private Malformed refusal(NodeResponse response, String reason) {
         return new Malformed(
-                ("%s of %s: the redirect (%d) to %s is not followed, because %s. If the service has"
+                ("%s of %s: the redirect (%s) to %s is not followed, because %s. If the service has"
                                 + " moved, set its new address; a method with @Status(302) and a"
                                 + " String result returns the address of a redirect")
                         .formatted(

@@ -141,7 +141,7 @@ final class RemoteResponse {
     }
 
     private byte[] withStatus(String member, byte[] json) {
-        var begin = "{\"status\":%d,\"%s\":".formatted(response.status(), member).getBytes(UTF_8);
+        var begin = "{\"status\":%s,\"%s\":".formatted(response.status(), member).getBytes(UTF_8);
         var whole = Arrays.copyOf(begin, begin.length + json.length + 1);
         System.arraycopy(json, 0, whole, begin.length, json.length);
         whole[whole.length - 1] = '}';
@@ -172,7 +172,7 @@ final class RemoteResponse {
             return ". It is a " + response.status() + " instead of a redirect";
         }
         if (isEmpty()) {
-            return ". It is a %d without a body: declare the result @Nullable to get null"
+            return ". It is a %s without a body: declare the result @Nullable to get null"
                     .formatted(response.status());
         }
         if (ResponseReader.isStream(type)) {

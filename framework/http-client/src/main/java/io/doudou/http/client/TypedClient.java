@@ -114,7 +114,7 @@ public final class TypedClient implements ServiceClient {
     public ServiceClient withTimeout(Duration other) {
         if (!other.isPositive() || other.compareTo(TIMEOUT_MAX) > 0) {
             throw new IllegalArgumentException(
-                    "the timeout is %s, but must be longer than 0 and at most %d days"
+                    "the timeout is %s, but must be longer than 0 and at most %s days"
                             .formatted(other, TIMEOUT_MAX.toDays()));
         }
         return new TypedClient(

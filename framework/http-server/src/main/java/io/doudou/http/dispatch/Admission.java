@@ -264,7 +264,7 @@ public final class Admission {
         LOG.log(
                 Level.INFO,
                 () ->
-                        "%s %s is refused to %s: %d %s"
+                        "%s %s is refused to %s: %s %s"
                                 .formatted(
                                         request.method(),
                                         request.path(),

@@ -67,7 +67,7 @@ public final class NestedCalls {
         return new Fault(
                 508,
                 "call.endless",
-                ("%s of %s calls itself without end: the stack overflowed after %d nested calls. A"
+                ("%s of %s calls itself without end: the stack overflowed after %s nested calls. A"
                                 + " client of a service that this program serves stays in the"
                                 + " process. To forward to other nodes, serve the routes under"
                                 + " another name with Routes.named, or run doudou proxy.")

@@ -60,7 +60,7 @@ public final class RateLimit {
                     response.with("RateLimit-Policy", limit.policy())
                             .with(
                                     "RateLimit",
-                                    "\"%s\";r=%d;t=%d"
+                                    "\"%s\";r=%s;t=%s"
                                             .formatted(
                                                     limit.name, Math.max(0, remaining), seconds));
             return response.status() == TOO_MANY
@@ -70,7 +70,7 @@ public final class RateLimit {
     }
 
     private String policy() {
-        return "\"%s\";q=%d;w=%d"
+        return "\"%s\";q=%s;w=%s"
                 .formatted(name, rate.count(), Math.max(1, rate.time().toSeconds()));
     }
 

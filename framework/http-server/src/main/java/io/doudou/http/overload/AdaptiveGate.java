@@ -193,7 +193,7 @@ final class AdaptiveGate extends Gate {
         if (finding == null || current == null) {
             return "it was overloaded";
         }
-        return ("it is overloaded. Callers gave up after %d ms with %d requests in progress, so %d"
+        return ("it is overloaded. Callers gave up after %s ms with %s requests in progress, so %s"
                         + " at a time are admitted until the load falls. Add capacity; %s=false"
                         + " turns this off")
                 .formatted(

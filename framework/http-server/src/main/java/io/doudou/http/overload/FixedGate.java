@@ -48,7 +48,7 @@ final class FixedGate extends Gate {
 
     @Override
     String explanation() {
-        return "it has reached its limit of %d at a time in %s"
+        return "it has reached its limit of %s at a time in %s"
                 .formatted(limit, HttpOptions.CONCURRENCY_ROUTES.key());
     }
 }

@@ -41,7 +41,7 @@ public final class TextBody {
             var place = broken.getLocation();
             problems.add(
                     name,
-                    "must be XML without a DTD, but is not near line %d, column %d"
+                    "must be XML without a DTD, but is not near line %s, column %s"
                             .formatted(place.getLineNumber(), place.getColumnNumber()));
             return null;
         }

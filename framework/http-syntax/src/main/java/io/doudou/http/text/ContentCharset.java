@@ -174,7 +174,7 @@ public final class ContentCharset {
             throw new Fault(
                     400,
                     "encoding.broken",
-                    "%s is not valid %s at byte %d; send UTF-8, or name the charset in its Content-Type."
+                    "%s is not valid %s at byte %s; send UTF-8, or name the charset in its Content-Type."
                             .formatted(subject, charset.name(), bytes.position()));
         }
     }

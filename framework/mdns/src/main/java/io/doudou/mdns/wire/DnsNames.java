@@ -80,7 +80,7 @@ public final class DnsNames {
 
     private static IllegalArgumentException wrong(String name) {
         return new IllegalArgumentException(
-                "\"%s\" is not a DNS name: it needs labels of 1 to %d bytes, each followed by a dot, and at most %d bytes in total"
+                "\"%s\" is not a DNS name: it needs labels of 1 to %s bytes, each followed by a dot, and at most %s bytes in total"
                         .formatted(name, DnsLimits.LABEL_BYTES_MAX, DnsLimits.NAME_BYTES_MAX));
     }
 }

@@ -92,7 +92,7 @@ public final class Processes {
             exit.orTimeout(END_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
         } catch (CompletionException late) {
             throw new AssertionError(
-                    "the process %d did not end within %s"
+                    "the process %s did not end within %s"
                             .formatted(pid, Durations.format(END_TIMEOUT)),
                     late);
         }

@@ -24,7 +24,7 @@ final class Explanation {
             case ProbeAnswer.OutOfReach<?>(var why) ->
                     "%s is unreachable: %s".formatted(seed, Printable.of(why));
             case ProbeAnswer.NothingCame<?>(var waited) ->
-                    "%s did not respond within %d ms. Is a firewall in the way, or is its process suspended?"
+                    "%s did not respond within %s ms. Is a firewall in the way, or is its process suspended?"
                             .formatted(seed, waited.toMillis());
             case ProbeAnswer.HungUp<?>() -> connectionClosed(seed, envelope, labelIsWrong);
             case ProbeAnswer.Unreadable<?>(var why) -> unreadable(seed, why);

@@ -61,12 +61,12 @@ final class Rollout {
         }
         awaitOldPods(workload, deadline);
         terminal.done(
-                "%s runs on %d of %2$d nodes"
+                "%s runs on %s of %2$s nodes"
                         .formatted(workload.name(), workload.desiredReplicas()));
     }
 
     private static String progress(Workload workload, int next) {
-        return "Node %d of %d"
+        return "Node %s of %s"
                 .formatted(Math.min(next, workload.desiredReplicas()), workload.desiredReplicas());
     }
 
@@ -81,7 +81,7 @@ final class Rollout {
             do {
                 if (ticker.nanos() - deadline >= 0) {
                     throw new Failure(
-                            "old nodes of %s are still stopping after %d s; raise --timeout"
+                            "old nodes of %s are still stopping after %s s; raise --timeout"
                                     .formatted(workload.name(), timeout.toSeconds()));
                 }
                 ticker.sleep(POLL_INTERVAL);
@@ -160,7 +160,7 @@ final class Rollout {
         details.addAll(PodDiagnosis.warnings(workload.name(), kubectl));
         details.add("  kubectl describe " + workload.reference() + " says more");
         return new Failure(
-                "%d of %d nodes of %s run after %d s"
+                "%s of %s nodes of %s run after %s s"
                         .formatted(
                                 workload.readyReplicas(),
                                 workload.desiredReplicas(),

@@ -278,7 +278,7 @@ final class Nodes implements AutoCloseable {
         } else {
             log.print(
                     name,
-                    "doudou: the process ended with status %d; the next save starts it again"
+                    "doudou: the process ended with status %s; the next save starts it again"
                             .formatted(status));
         }
         advance();

@@ -65,7 +65,7 @@ final class Ports implements AutoCloseable {
             }
         }
         throw new Failure(
-                "one of the ports %d, %d, %d and %d is in use; choose others with --port"
+                "one of the ports %s, %s, %s and %s is in use; choose others with --port"
                         .formatted(lowest, lowest + CONSOLE, lowest + SEED, lowest + CLAIM));
     }
 

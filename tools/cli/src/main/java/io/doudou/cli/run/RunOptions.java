@@ -119,7 +119,7 @@ public record RunOptions(
             int count = match.matches() ? Integer.parseInt(match.group(2)) : 0;
             if (count < 1 || count > NODES_MAX) {
                 throw Failure.usageError(
-                        "--nodes must be a service and a number of 1 to %d, such as orders=3, not '%s'"
+                        "--nodes must be a service and a number of 1 to %s, such as orders=3, not '%s'"
                                 .formatted(NODES_MAX, value));
             }
             counts.put(match.group(1), count);

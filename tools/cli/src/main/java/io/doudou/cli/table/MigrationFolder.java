@@ -114,7 +114,7 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
                 var suffix = written.isEmpty() ? "" : "_online";
                 written.addAll(
                         write(
-                                "V%d__%s%s.sql".formatted(nextVersion(), name, suffix),
+                                "V%s__%s%s.sql".formatted(nextVersion(), name, suffix),
                                 part,
                                 online));
             }

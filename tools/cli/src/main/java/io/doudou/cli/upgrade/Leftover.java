@@ -42,6 +42,6 @@ record Leftover(Path file, int line, String version) {
         if (file.toString().endsWith(".lockfile")) {
             return "Renew %s: gradle dependencies --write-locks".formatted(path);
         }
-        return "Replace %s in %s:%d.".formatted(version, path, line);
+        return "Replace %s in %s:%s.".formatted(version, path, line);
     }
 }

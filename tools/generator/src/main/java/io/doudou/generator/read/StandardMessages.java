@@ -22,7 +22,7 @@ final class StandardMessages {
             case Limit.Matches matches -> "must match " + matches.regexp();
             case Limit.Email _ -> "must be an email address";
             case Limit.Digits digits ->
-                    "must have at most %d digits before and %d after the decimal point"
+                    "must have at most %s digits before and %s after the decimal point"
                             .formatted(digits.integer(), digits.fraction());
             case Limit.MultipleOf of -> "must be a multiple of " + of.number().toPlainString();
             case Limit.Distinct _ -> "must not contain duplicates";

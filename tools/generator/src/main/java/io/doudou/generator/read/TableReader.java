@@ -236,7 +236,7 @@ public final class TableReader extends ModelReader {
                     UNAPPLIED_TABLE_ATTRIBUTES,
                     here,
                     "a time has microseconds unless its SQL type says otherwise: drop"
-                            + " secondPrecision, or write columnDefinition = \"timestamp(%d)\""
+                            + " secondPrecision, or write columnDefinition = \"timestamp(%s)\""
                                     .formatted(digits));
         }
     }

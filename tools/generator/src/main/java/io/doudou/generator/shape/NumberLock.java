@@ -125,7 +125,7 @@ public final class NumberLock {
         for (var other : message.values()) {
             if (other.number() == number || other.name().equals(line.name())) {
                 throw new IllegalArgumentException(
-                        ("line %d: %s.%s has number %d, but %s has number %d; after a merge, delete"
+                        ("line %s: %s.%s has number %s, but %s has number %s; after a merge, delete"
                              + " the line that no client uses, and its field gets a new number")
                                 .formatted(
                                         lineNumber,

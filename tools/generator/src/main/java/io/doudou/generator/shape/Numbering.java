@@ -103,7 +103,7 @@ final class Numbering {
     }
 
     private static String typeChangedMessage(String message, Line line, String type) {
-        return ("%s.%s %s %s with number %d on the wire, and cannot become %s; keep it, and add an"
+        return ("%s.%s %s %s with number %s on the wire, and cannot become %s; keep it, and add an"
                         + " optional component with the new type, or delete its line in"
                         + " the lock file if no client uses it")
                 .formatted(

@@ -130,8 +130,8 @@ public final class PackageNumbers {
 
     private static String conflictMessage(
             ProtoInterface contract, String message, Line line, Line other) {
-        return ("%s.%s is %s with number %d in the lock of %s, but another interface of the package"
-                        + " says that %s is %s with number %d; delete the line that no client"
+        return ("%s.%s is %s with number %s in the lock of %s, but another interface of the package"
+                        + " says that %s is %s with number %s; delete the line that no client"
                         + " uses")
                 .formatted(
                         message,
