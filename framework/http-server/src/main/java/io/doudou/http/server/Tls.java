@@ -13,12 +13,15 @@ import io.netty.handler.ssl.ApplicationProtocolNegotiationHandler;
 import io.netty.handler.ssl.ClientAuth;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;
+import io.netty.handler.ssl.SslProvider;
 import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.file.Path;
 import java.security.InvalidKeyException;
+import java.security.PrivateKey;
+import java.security.interfaces.ECKey;
 import java.util.function.Supplier;
 
 /** TLS for the server, from PEM files: TLS 1.2 and 1.3, and HTTP/2 if the client supports it. */
@@ -51,6 +54,9 @@ final class Tls {
             throw new InvalidKeyException("the key is not that of the first certificate");
         }
         var builder = SslContextBuilder.forServer(privateKey, chain);
+        if (needsJdk(privateKey, clientTrust)) {
+            builder.sslProvider(SslProvider.JDK);
+        }
         if (!clientTrust.isEmpty()) {
             builder.trustManager(PemFiles.certificates(Path.of(clientTrust)))
                     .clientAuth(ClientAuth.OPTIONAL);
@@ -59,6 +65,18 @@ final class Tls {
                 .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
                 .applicationProtocolConfig(protocols)
                 .build();
+    }
+
+    /**
+     * Netty prefers OpenSSL if the program has it. That fails each handshake with a rarer kind of
+     * key, such as Ed25519, and takes a client with one for anonymous.
+     */
+    static boolean needsJdk(PrivateKey key, String clientTrust) {
+        boolean isCommon =
+                key instanceof ECKey curve
+                        ? curve.getParams().getOrder().bitLength() <= 384
+                        : key.getAlgorithm().equals("RSA");
+        return !isCommon || !clientTrust.isEmpty();
     }
 
     /** Adds the handlers of a connection when the handshake has negotiated its protocol. */
