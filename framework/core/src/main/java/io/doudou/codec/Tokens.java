@@ -60,6 +60,7 @@ final class Tokens implements AutoCloseable {
     private static final int SHOWN_NAME_CHARS_MAX = 64;
 
     private final byte[] json;
+    private final int offset;
     private final JsonParser parser;
 
     /** The document that this is a part of, and whose budget it uses; null for a whole one. */
@@ -68,8 +69,9 @@ final class Tokens implements AutoCloseable {
     private long bytesLookedAhead;
     private long rereadBytesLeft;
 
-    private Tokens(byte[] json, JsonParser parser, @Nullable Tokens whole) {
+    private Tokens(byte[] json, int offset, JsonParser parser, @Nullable Tokens whole) {
         this.json = json;
+        this.offset = offset;
         this.parser = parser;
         this.whole = whole;
     }
@@ -122,7 +124,7 @@ final class Tokens implements AutoCloseable {
     private static Tokens from(byte[] json, int offset, @Nullable Tokens whole) {
         try {
             var parser = FACTORY.createParser(json, offset, json.length - offset);
-            return new Tokens(json, parser, whole);
+            return new Tokens(json, offset, parser, whole);
         } catch (IOException failure) {
             throw new NotJson("must be JSON");
         }
@@ -250,7 +252,11 @@ final class Tokens implements AutoCloseable {
     /** The text of a string, or a number as it was written. */
     String text() {
         try {
-            return parser.getText();
+            var text =
+                    json.length > LongStrings.BYTES_MIN && current() == JsonToken.VALUE_STRING
+                            ? LongStrings.read(FACTORY, json, offset + start())
+                            : null;
+            return text == null ? parser.getText() : text;
         } catch (IOException failure) {
             throw notJson(failure);
         }

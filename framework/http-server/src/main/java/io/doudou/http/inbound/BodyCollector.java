@@ -14,6 +14,7 @@ public final class BodyCollector {
     private static final int START_BYTES_MAX = 64 << 10;
 
     private final long bytesMax;
+    private final long expectedBytesMax;
     private final MemoryBudget budget;
     private byte[] bytes;
     private int length;
@@ -27,6 +28,7 @@ public final class BodyCollector {
      */
     public BodyCollector(long contentLength, long bytesMax, MemoryBudget budget) {
         this.bytesMax = bytesMax;
+        this.expectedBytesMax = contentLength < 0 ? bytesMax : contentLength;
         this.budget = budget;
         checkLength(contentLength);
         bytes =
@@ -53,7 +55,10 @@ public final class BodyCollector {
 
     /** The whole body. Its memory stays reserved until {@link #release}. */
     public byte[] content() {
-        return length == bytes.length ? bytes : Arrays.copyOf(bytes, length);
+        if (length < bytes.length) {
+            bytes = Arrays.copyOf(bytes, length);
+        }
+        return bytes;
     }
 
     /** Whether no memory was reserved from the budget. */
@@ -81,7 +86,7 @@ public final class BodyCollector {
     }
 
     private void grow(int needed) {
-        var size = (int) Math.min(Math.max(2L * bytes.length, needed), bytesMax);
+        var size = (int) Math.max(Math.min(2L * bytes.length, expectedBytesMax), needed);
         bytes = Arrays.copyOf(bytes, reserve(size));
     }
 
