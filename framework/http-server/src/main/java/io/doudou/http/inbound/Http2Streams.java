@@ -8,8 +8,8 @@ import io.netty.handler.codec.http2.Http2RemoteFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
 
 /**
- * The stream table of an HTTP/2 server connection: Netty's, with two corrections so that invalid
- * HEADERS frames get the right errors. Confined to its event loop.
+ * The stream table of an HTTP/2 server connection: Netty's, with corrections so that invalid or
+ * refused HEADERS frames get the right errors. Confined to its event loop.
  */
 public final class Http2Streams extends DefaultHttp2Connection {
 
@@ -26,11 +26,12 @@ public final class Http2Streams extends DefaultHttp2Connection {
 
     /**
      * The codec treats every id below the last one as a closed stream. A request with a number that
-     * the client has skipped is an error of the connection (RFC 9113, 5.1.1).
+     * the client has skipped is an error of the connection (RFC 9113, 5.1.1). A refused stream has
+     * existed, although the codec never created it: its body may be on the way.
      */
     @Override
     public boolean streamMayHaveExisted(int id) {
-        return super.streamMayHaveExisted(id) && (id < skippedFrom || id > skippedTo);
+        return client.isValidStreamId(id) && id <= last && (id < skippedFrom || id > skippedTo);
     }
 
     @Override
@@ -54,13 +55,12 @@ public final class Http2Streams extends DefaultHttp2Connection {
          */
         @Override
         public Http2Stream createStream(int id, boolean isEnd) throws Http2Exception {
-            var stream = codec.createStream(id, false);
             if (id > last + 2) {
                 skippedFrom = last + 2;
                 skippedTo = id - 2;
             }
-            last = id;
-            return stream;
+            last = Math.max(last, id);
+            return codec.createStream(id, false);
         }
 
         @Override

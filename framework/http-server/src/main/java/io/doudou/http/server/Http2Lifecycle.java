@@ -1,6 +1,7 @@
 package io.doudou.http.server;
 
 import io.doudou.http.inbound.ClientCertificate;
+import io.doudou.http.inbound.Http2Resets;
 import io.doudou.http.inbound.Http2Streams;
 import io.doudou.http.inbound.HttpLimits;
 import io.doudou.http.inbound.RemoteAddress;
@@ -14,7 +15,10 @@ import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.handler.codec.http2.DefaultHttp2GoAwayFrame;
+import io.netty.handler.codec.http2.Http2ConnectionDecoder;
+import io.netty.handler.codec.http2.Http2ConnectionEncoder;
 import io.netty.handler.codec.http2.Http2Error;
+import io.netty.handler.codec.http2.Http2FrameCodec;
 import io.netty.handler.codec.http2.Http2FrameCodecBuilder;
 import io.netty.handler.codec.http2.Http2MultiplexHandler;
 import io.netty.handler.codec.http2.Http2Settings;
@@ -202,6 +206,14 @@ final class Http2Lifecycle extends ChannelInboundHandlerAdapter implements Serve
             gracefulShutdownTimeoutMillis(0);
             validateRequiredPseudoHeaders(true);
             encoderIgnoreMaxHeaderListSize(true); // The limit is only advisory (RFC 9113, 10.5.1).
+        }
+
+        @Override
+        protected Http2FrameCodec build(
+                Http2ConnectionDecoder decoder,
+                Http2ConnectionEncoder encoder,
+                Http2Settings settings) {
+            return super.build(decoder, new Http2Resets(encoder, 2 * STREAMS_MAX), settings);
         }
     }
 

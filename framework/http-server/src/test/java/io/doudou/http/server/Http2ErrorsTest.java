@@ -40,6 +40,7 @@ class Http2ErrorsTest {
                         Settings.none(),
                         route("Hello", "GET", "/hello"),
                         route("Count", "POST", "/count").consuming(MediaType.OCTETS),
+                        route("Json", "POST", "/json").consuming(MediaType.JSON),
                         broken("/short", new ByteArrayInputStream(new byte[5])),
                         broken("/failing", failing()));
         client = server.connectHttp2();
@@ -126,6 +127,29 @@ class Http2ErrorsTest {
         client.get(5, "/hello");
         client.request(5, RawHttp2.END_STREAM, "x-sum", "1");
         expectReset(5, Http2Error.STREAM_CLOSED);
+    }
+
+    @Test
+    void framesThatCrossAResetAreIgnored() throws IOException {
+        client.request(1, 0, ":method", "GET", ":path", "/hello");
+        client.next(RawHttp2.RST_STREAM);
+        for (int i = 0; i < 300; i++) {
+            client.frame(RawHttp2.DATA, 0, 1, "00");
+        }
+        client.get(3, "/hello");
+        assertThat(client.next(RawHttp2.DATA).text()).isEqualTo("hello");
+    }
+
+    @Test
+    void theBodyOfOneStreamTooManyEndsNoOtherRequest() throws IOException {
+        for (int stream = 1; stream <= 201; stream += 2) {
+            client.post(stream, 0, "/json", "content-type", "application/json");
+        }
+        client.frame(RawHttp2.DATA, RawHttp2.END_STREAM, 201, "30");
+        client.frame(RawHttp2.DATA, RawHttp2.END_STREAM, 1, "30");
+        assertThat(client.next(RawHttp2.RST_STREAM).code())
+                .isEqualTo(Http2Error.REFUSED_STREAM.code());
+        assertThat(client.next(RawHttp2.DATA).text()).isEqualTo("hello");
     }
 
     @Test

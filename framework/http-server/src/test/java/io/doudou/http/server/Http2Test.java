@@ -270,6 +270,25 @@ class Http2Test {
     }
 
     @Test
+    void aBodyThatCrossesTheGoAwayEndsNoOtherRequest() throws Exception {
+        var handler = new StuckHandler();
+        try (var plain = RunningServer.of(onGet("/slow", handler));
+                var client = plain.connectHttp2()) {
+            client.get(1, "/slow");
+            handler.awaitEntry();
+            var drained = plain.drain(Duration.ofSeconds(10));
+            client.next(RawHttp2.GOAWAY);
+
+            client.post(3, 0, "/slow").frame(RawHttp2.DATA, 0, 3, "00");
+            client.frame(RawHttp2.PING, 0, 0, new byte[8]).next(RawHttp2.PING);
+            handler.release(RunningServer.text("done"));
+
+            assertThat(client.next(RawHttp2.DATA).text()).isEqualTo("done");
+            assertThat(drained.get()).isTrue();
+        }
+    }
+
+    @Test
     void drainingSendsGoAway() throws Exception {
         var handler = new StuckHandler();
         try (var plain = RunningServer.of(onGet("/slow", handler));

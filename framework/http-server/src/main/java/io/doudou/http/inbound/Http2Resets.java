@@ -1,0 +1,41 @@
+package io.doudou.http.inbound;
+
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelPromise;
+import io.netty.handler.codec.http2.DecoratingHttp2ConnectionEncoder;
+import io.netty.handler.codec.http2.Http2ConnectionEncoder;
+
+import java.util.ArrayDeque;
+import java.util.Queue;
+
+/**
+ * Resets each stream only once (RFC 9113, 5.1). The codec would respond to every frame that was
+ * already on its way with another reset, and then close the connection for having too many.
+ * Confined to its event loop.
+ */
+public final class Http2Resets extends DecoratingHttp2ConnectionEncoder {
+
+    private final Queue<Integer> recent = new ArrayDeque<>();
+    private final int rememberedMax;
+
+    /** Remembers the latest {@code rememberedMax} streams that were reset. */
+    public Http2Resets(Http2ConnectionEncoder encoder, int rememberedMax) {
+        super(encoder);
+        this.rememberedMax = rememberedMax;
+    }
+
+    @Override
+    public ChannelFuture writeRstStream(
+            ChannelHandlerContext context, int stream, long error, ChannelPromise promise) {
+        if (!recent.contains(stream)) {
+            recent.add(stream);
+        } else if (connection().stream(stream) == null) {
+            return promise.setSuccess();
+        }
+        if (recent.size() > rememberedMax) {
+            recent.remove();
+        }
+        return super.writeRstStream(context, stream, error, promise);
+    }
+}
