@@ -261,9 +261,9 @@ class StreamingTest {
                 var third = other.connect()) {
             var most = new byte[999_999];
             first.send(headers).send(most);
-            awaitTaken(other, MIB);
+            awaitTaken(other, 1_000_000);
             second.send(headers).send(most);
-            awaitTaken(other, 2 * MIB);
+            awaitTaken(other, 2_000_000);
             third.send(headers).send(new byte[200_000]);
             var refused = third.readResponse();
             assertThat(refused.status()).isEqualTo(503);
