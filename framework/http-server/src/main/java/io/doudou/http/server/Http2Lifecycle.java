@@ -52,6 +52,8 @@ final class Http2Lifecycle extends ChannelInboundHandlerAdapter implements Serve
     private final @Nullable X509Certificate clientCertificate;
     private final WriteWatch writes;
     private final Http2SendWindow sendWindow;
+    private final DrainHold drainHold;
+    private @Nullable Http2Linger linger;
     private int streams;
     private final long openedNanos;
     private final long maxAgeNanos;
@@ -74,6 +76,7 @@ final class Http2Lifecycle extends ChannelInboundHandlerAdapter implements Serve
         this.clientCertificate = ClientCertificate.of(channel);
         this.writes = WriteWatch.of(channel, parts.limits().writeNanos());
         this.sendWindow = sendWindow;
+        this.drainHold = new DrainHold(serverLoop);
         this.idleSinceNanos = serverLoop.clock().nanos();
         this.openedNanos = idleSinceNanos;
         this.maxAgeNanos = serverLoop.nextMaxAgeNanos(parts.limits().ageNanos());
@@ -137,6 +140,7 @@ final class Http2Lifecycle extends ChannelInboundHandlerAdapter implements Serve
     @Override
     public void channelInactive(ChannelHandlerContext context) {
         serverLoop.remove(this);
+        drainHold.release();
         context.fireChannelInactive();
     }
 
@@ -149,7 +153,7 @@ final class Http2Lifecycle extends ChannelInboundHandlerAdapter implements Serve
     public void check(long nowNanos) {
         var idleNanos = serverLoop.idleNanos(parts.limits().idleNanos(), parts.budget());
         var isIdle = streams == 0 && nowNanos - idleSinceNanos > idleNanos;
-        if (isIdle || writes.isStuck(nowNanos)) {
+        if (isIdle || writes.isStuck(nowNanos) || (linger != null && linger.isOver(nowNanos))) {
             channel.close();
         } else if (retiring && nowNanos - retiredNanos > GOAWAY_GRACE_NANOS) {
             drain();
@@ -178,6 +182,8 @@ final class Http2Lifecycle extends ChannelInboundHandlerAdapter implements Serve
         }
         retiring = true;
         draining = true;
+        // A handler that has returned may have left a response that waits for its window.
+        drainHold.hold();
         channel.writeAndFlush(
                 new DefaultHttp2GoAwayFrame(Http2Error.NO_ERROR, Unpooled.EMPTY_BUFFER));
         closeWhenDrained();
@@ -189,8 +195,9 @@ final class Http2Lifecycle extends ChannelInboundHandlerAdapter implements Serve
     }
 
     private void closeWhenDrained() {
-        if (draining && streams == 0) {
-            channel.close();
+        if (draining && streams == 0 && linger == null && channel.isActive()) {
+            linger = new Http2Linger(serverLoop.clock()::nanos);
+            channel.pipeline().addFirst(linger);
         }
     }
 

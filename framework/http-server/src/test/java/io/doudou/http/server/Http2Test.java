@@ -289,6 +289,33 @@ class Http2Test {
     }
 
     @Test
+    void aStopWaitsUntilTheClientHasReadItsResponse() throws Exception {
+        int size = 4 << 20;
+        var large = onGet("/large", _ -> RunningServer.text("x".repeat(size)));
+        try (var plain = RunningServer.of(new PausedTicker(), Settings.none(), large)) {
+            var client = plain.connectHttp2();
+            client.get(1, "/large").next(RawHttp2.HEADERS);
+            int read = client.next(RawHttp2.DATA).payload().length;
+            var drained = plain.drain(Duration.ofSeconds(30));
+            for (var frame = client.next();
+                    frame.type() != RawHttp2.GOAWAY;
+                    frame = client.next()) {
+                read += frame.type() == RawHttp2.DATA ? frame.payload().length : 0;
+            }
+            while (read < size) {
+                client.frame(RawHttp2.WINDOW_UPDATE, 0, 0, "00100000");
+                client.frame(RawHttp2.WINDOW_UPDATE, 0, 1, "00100000");
+                read += client.next(RawHttp2.DATA).payload().length;
+            }
+
+            assertThat(drained.isDone()).isFalse();
+            assertThat(client.isClosed()).isTrue();
+            client.close();
+            assertThat(drained.get()).isTrue();
+        }
+    }
+
+    @Test
     void drainingSendsGoAway() throws Exception {
         var handler = new StuckHandler();
         try (var plain = RunningServer.of(onGet("/slow", handler));
