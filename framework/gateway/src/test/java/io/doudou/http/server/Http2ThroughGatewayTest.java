@@ -6,9 +6,4 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The same tests with a gateway before the server. */
 @ExtendWith(ThroughGateway.class)
-class Http2ThroughGatewayTest extends Http2Test {
-
-    /** No test here: it stops the server behind the gateway. */
-    @Override
-    void drainingSendsGoAway() {}
-}
+class Http2ThroughGatewayTest extends Http2Test {}

@@ -46,6 +46,66 @@ class DrainTest {
     }
 
     @Test
+    void aBodyThatCrossesTheGoAwayEndsNoOtherRequest() throws Exception {
+        try (var plain = RunningServer.of(slow);
+                var client = plain.connectHttp2()) {
+            client.get(1, "/slow");
+            handler.awaitEntry();
+            var drained = plain.drain(Duration.ofSeconds(10));
+            client.next(RawHttp2.GOAWAY);
+
+            client.post(3, 0, "/slow").frame(RawHttp2.DATA, 0, 3, "00");
+            client.frame(RawHttp2.PING, 0, 0, new byte[8]).next(RawHttp2.PING);
+            handler.release(RunningServer.text("done"));
+
+            assertThat(client.next(RawHttp2.DATA).text()).isEqualTo("done");
+            assertThat(drained.get()).isTrue();
+        }
+    }
+
+    @Test
+    void aStopWaitsUntilTheClientHasReadItsResponse() throws Exception {
+        int size = 4 << 20;
+        var large = onGet("/large", _ -> RunningServer.text("x".repeat(size)));
+        try (var plain = RunningServer.of(new PausedTicker(), Settings.none(), large)) {
+            var client = plain.connectHttp2();
+            client.get(1, "/large").next(RawHttp2.HEADERS);
+            int read = client.next(RawHttp2.DATA).payload().length;
+            var drained = plain.drain(Duration.ofSeconds(30));
+            for (var frame = client.next();
+                    frame.type() != RawHttp2.GOAWAY;
+                    frame = client.next()) {
+                read += frame.type() == RawHttp2.DATA ? frame.payload().length : 0;
+            }
+            while (read < size) {
+                client.frame(RawHttp2.WINDOW_UPDATE, 0, 0, "00100000");
+                client.frame(RawHttp2.WINDOW_UPDATE, 0, 1, "00100000");
+                read += client.next(RawHttp2.DATA).payload().length;
+            }
+
+            assertThat(drained.isDone()).isFalse();
+            assertThat(client.isClosed()).isTrue();
+            client.close();
+            assertThat(drained.get()).isTrue();
+        }
+    }
+
+    @Test
+    void drainingSendsGoAway() throws Exception {
+        try (var plain = RunningServer.of(slow);
+                var client = plain.connectHttp2()) {
+            client.get(1, "/slow");
+            handler.awaitEntry();
+            var drained = plain.drain(Duration.ofSeconds(10));
+            assertThat(client.next(RawHttp2.GOAWAY).code()).isZero();
+            handler.release(RunningServer.text("done"));
+            assertThat(client.next(RawHttp2.DATA).text()).isEqualTo("done");
+            assertThat(drained.get()).isTrue();
+            assertThat(client.isClosed()).isTrue();
+        }
+    }
+
+    @Test
     void aConnectionOpenedJustBeforeThePortClosesGetsItsFirstResponse() throws Exception {
         var clock = new PausedTicker();
         try (var server = RunningServer.of(clock, Settings.none(), slow, hello);
