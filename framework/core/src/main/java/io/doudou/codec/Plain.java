@@ -51,7 +51,8 @@ enum Plain {
     /** Whether JSON writes it without quotes. */
     boolean isLiteral() {
         return switch (this) {
-            case BOOLEAN, BYTE, SHORT, INT, LONG, FLOAT, DOUBLE, DECIMAL, BIG_INTEGER -> true;
+            case BOOLEAN, BYTE, SHORT, INT, LONG, CLAMPED_LONG, BIG_INTEGER -> true;
+            case FLOAT, DOUBLE, DECIMAL -> true;
             default -> false;
         };
     }

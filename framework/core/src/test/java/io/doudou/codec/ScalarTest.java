@@ -35,6 +35,13 @@ class ScalarTest {
     }
 
     @Test
+    void aClampedNumberHasNoQuotesInJson() {
+        JsonCodec.Write<Long> clamped = (out, value) -> out.plain(Scalar.CLAMPED_LONG, value);
+
+        assertThat(JsonWriter.write(clamped, 7L)).containsExactly('7');
+    }
+
+    @Test
     void anEmptyClampedNumberIsAbsentLikeAnyOtherNumber() {
         assertThat(List.of(Scalar.LONG, Scalar.CLAMPED_LONG)).noneMatch(Scalar::takesEmptyText);
     }
