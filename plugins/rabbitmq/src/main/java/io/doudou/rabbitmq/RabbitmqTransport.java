@@ -150,7 +150,9 @@ public final class RabbitmqTransport implements Transport {
     private Response requestOnce(
             String type, String address, String stream, Message request, Duration limit) {
         requireOpen();
+        var began = ticker.nanos();
         connection.await(limit.compareTo(connectTimeout) < 0 ? limit : connectTimeout);
+        var left = limit.minusNanos(ticker.nanos() - began);
         var id = callIdPrefix + calls.incrementAndGet();
         var response = new CompletableFuture<Response>();
         var properties =
@@ -159,8 +161,8 @@ public final class RabbitmqTransport implements Transport {
         try {
             connection.send(
                     new TransportConnection.Outgoing(
-                            address, TransportMessages.withTtl(limit, properties), request.body()));
-            return checked(address, response.get(limit.toNanos(), TimeUnit.NANOSECONDS));
+                            address, TransportMessages.withTtl(left, properties), request.body()));
+            return checked(address, response.get(left.toNanos(), TimeUnit.NANOSECONDS));
         } catch (TimeoutException late) {
             throw new Unknown(address + ": no response within " + Durations.format(limit), late);
         } catch (ExecutionException failed) {

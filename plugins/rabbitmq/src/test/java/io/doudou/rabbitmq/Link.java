@@ -17,6 +17,7 @@ final class Link implements AutoCloseable {
 
     // Guarded by this.
     private final List<Closeable> open = new ArrayList<>(List.of(listener));
+    private boolean refusing;
 
     Link(int target) throws IOException {
         Thread.ofVirtual().start(() -> accept(target));
@@ -24,6 +25,11 @@ final class Link implements AutoCloseable {
 
     String address() {
         return loopback.getHostAddress() + ":" + listener.getLocalPort();
+    }
+
+    /** Sets whether new connections end at once. */
+    synchronized void refuse(boolean refusing) {
+        this.refusing = refusing;
     }
 
     private void accept(int target) {
@@ -38,8 +44,8 @@ final class Link implements AutoCloseable {
 
     private synchronized void connect(Socket client, int target) throws IOException {
         try {
-            if (listener.isClosed()) {
-                throw new IOException("closed meanwhile");
+            if (refusing || listener.isClosed()) {
+                throw new IOException("takes no connections");
             }
             var server = new Socket(loopback, target);
             open.addAll(List.of(client, server));

@@ -1,5 +1,7 @@
 package io.doudou.rabbitmq;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.broker.Message;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.FutureTask;
 
 /** Calls and streams over a real server. */
 @Tag("system")
@@ -25,6 +28,31 @@ class RabbitmqTransportContractTest extends TransportContract {
     @Override
     protected Transport open() {
         return new RabbitmqTransport(settings, Ticker.system(), new Random());
+    }
+
+    @Test
+    void theWaitForAConnectionCountsTowardsTheLimitOfACall() throws Exception {
+        var limit = Duration.ofMinutes(5);
+        var delay = Duration.ofMillis(200);
+        try (var other = RabbitmqServer.shared().connect();
+                var link = RabbitmqServer.shared().link()) {
+            var channel = other.createChannel();
+            var queue = channel.queueDeclare().getQueue();
+            var linked = settings.with(RabbitmqOptions.ADDRESS, link.address());
+            link.refuse(true);
+            try (var transport = new RabbitmqTransport(linked, Ticker.system(), new Random())) {
+                var call = new FutureTask<>(() -> transport.call(queue, Message.of(""), limit));
+                var caller = Thread.ofPlatform().start(call);
+                eventually(() -> caller.getState() == Thread.State.TIMED_WAITING);
+                Ticker.system().sleep(delay);
+                link.refuse(false);
+                eventually(() -> channel.messageCount(queue) == 1);
+
+                var lifetime = channel.basicGet(queue, true).getProps().getExpiration();
+                assertThat(Duration.ofMillis(Long.parseLong(lifetime)))
+                        .isLessThanOrEqualTo(limit.minus(delay));
+            }
+        }
     }
 
     /** Calls of go-micro's programs and events go through the same exchange. */
