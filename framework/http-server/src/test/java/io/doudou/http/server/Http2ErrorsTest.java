@@ -141,6 +141,24 @@ class Http2ErrorsTest {
     }
 
     @Test
+    void aClientMayCancel200RequestsAndNoMore() throws IOException {
+        for (int stream = 1; stream < 400; stream += 2) {
+            cancel(stream);
+        }
+        client.frame(RawHttp2.PING, 0, 0, new byte[8]).next(RawHttp2.PING);
+
+        cancel(401);
+
+        assertThat(client.next(RawHttp2.GOAWAY).code())
+                .isEqualTo(Http2Error.ENHANCE_YOUR_CALM.code());
+    }
+
+    private void cancel(int stream) throws IOException {
+        client.post(stream, 0, "/json", "content-type", "application/json");
+        client.frame(RawHttp2.RST_STREAM, 0, stream, "00000008");
+    }
+
+    @Test
     void theBodyOfOneStreamTooManyEndsNoOtherRequest() throws IOException {
         for (int stream = 1; stream <= 201; stream += 2) {
             client.post(stream, 0, "/json", "content-type", "application/json");
