@@ -8,6 +8,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.Locale;
 
 /**
  * Logs each statement with its duration, row count and SQL. Thread-safe.
@@ -95,7 +96,7 @@ record StatementLog(Dialect dialect, boolean showsValues, Ticker ticker)
             LOG.log(
                     Level.INFO,
                     "{0} ms, {1}: {2}",
-                    "%.1f".formatted(nanos / 1e6),
+                    String.format(Locale.ROOT, "%.1f", nanos / 1e6),
                     outcome,
                     text(execution));
         }
