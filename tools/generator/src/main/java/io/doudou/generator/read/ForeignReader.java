@@ -65,7 +65,7 @@ final class ForeignReader {
                                 .flatMap(each -> discriminator(each, components, site).stream())
                                 .toList(),
                         names(record, each -> Annotations.has(each, NOT_SENT)),
-                        names(record, each -> isNullIfSet(each)),
+                        names(record, ForeignReader::isNullIfSet),
                         names(record, each -> Annotations.has(each, READ_ONLY)),
                         names(record, each -> Annotations.has(each, WRITE_ONLY)));
         if (remainder.isEmpty() && !rules.nullIfSet().isEmpty()) {
