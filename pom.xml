@@ -7,7 +7,7 @@
 
   <groupId>io.doudou</groupId>
   <artifactId>doudou-reactor</artifactId>
-  <version>0.4.0-SNAPSHOT</version>
+  <version>0.4.1-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Doudou</name>
   <description>Decentralised microservices from a plain Java interface.</description>
@@ -97,8 +97,8 @@
     <!-- The scripts dev/package and doudou pass the commit. Other builds do not, so that a new commit alone rebuilds no jar. -->
     <doudou.commit>unknown</doudou.commit>
 
-    <amqp-client.version>5.37.0</amqp-client.version>
-    <brotli4j.version>1.23.0</brotli4j.version>
+    <amqp-client.version>5.38.0</amqp-client.version>
+    <brotli4j.version>1.24.0</brotli4j.version>
     <paho.version>1.2.5</paho.version>
     <curator.version>5.9.0</curator.version>
     <bson.version>5.15.0</bson.version>
@@ -108,44 +108,44 @@
     <hikaricp.version>7.1.0</hikaricp.version>
     <jakarta-annotation.version>3.0.0</jakarta-annotation.version>
     <jakarta-persistence.version>3.2.0</jakarta-persistence.version>
-    <jakarta-xml-bind.version>4.0.4</jakarta-xml-bind.version>
+    <jakarta-xml-bind.version>4.0.5</jakarta-xml-bind.version>
     <google-pubsub.version>1.160.0</google-pubsub.version>
     <kafka.version>4.4.0</kafka.version>
-    <jooq.version>3.21.7</jooq.version>
+    <jooq.version>3.21.10</jooq.version>
     <jib.version>0.28.1</jib.version>
     <jnats.version>2.26.2</jnats.version>
-    <jackson.version>2.21.5</jackson.version>
-    <bouncycastle.version>1.84</bouncycastle.version>
+    <jackson.version>2.21.9</jackson.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <mariadb-driver.version>4.0.0</mariadb-driver.version>
     <mysql-driver.version>26.10.0</mysql-driver.version>
     <mysql-server.version>8.0.12-5</mysql-server.version>
-    <postgresql-driver.version>42.7.14</postgresql-driver.version>
-    <netty.version>4.2.17.Final</netty.version>
+    <postgresql-driver.version>42.7.15</postgresql-driver.version>
+    <netty.version>4.2.21.Final</netty.version>
     <jakarta.validation.version>3.1.1</jakarta.validation.version>
-    <javapoet.version>0.22.0</javapoet.version>
+    <javapoet.version>0.23.0</javapoet.version>
     <logback.version>1.5.38</logback.version>
     <log4j.version>2.26.1</log4j.version>
-    <slf4j.version>2.0.17</slf4j.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <picocli.version>4.7.7</picocli.version>
     <directory-watcher.version>0.19.1</directory-watcher.version>
-    <prometheus.version>1.9.0</prometheus.version>
-    <opentelemetry.version>1.65.0</opentelemetry.version>
-    <swagger-ui.version>5.34.1</swagger-ui.version>
+    <prometheus.version>1.10.0</prometheus.version>
+    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <swagger-ui.version>5.35.1</swagger-ui.version>
     <dagre.version>0.8.4</dagre.version>
     <lodash.version>4.17.21</lodash.version>
     <uplot.version>1.6.30</uplot.version>
 
-    <archunit.version>1.5.0</archunit.version>
+    <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <ecj.version>3.46.100</ecj.version>
     <google-java-format.version>1.35.0</google-java-format.version>
     <junit.version>6.1.3</junit.version>
     <protobuf.version>4.33.2</protobuf.version>
     <sqlite.version>3.54.1.0</sqlite.version>
-    <swagger-parser.version>2.1.48</swagger-parser.version>
+    <swagger-parser.version>2.1.49</swagger-parser.version>
 
     <error-prone.version>2.50.0</error-prone.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -157,7 +157,7 @@
     <doudou.test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</doudou.test.jvm>
     <!-- A module adds its own JVM arguments for tests here. -->
     <argLine />
-    <zookeeper.version>3.9.3</zookeeper.version>
+    <zookeeper.version>3.9.6</zookeeper.version>
   </properties>
 
   <dependencyManagement>

@@ -36,7 +36,7 @@ final class MavenProjects {
                     "io.doudou:doudou-etcd",
                     "io.doudou:doudou-eureka",
                     "org.slf4j:slf4j-jdk14",
-                    "org.slf4j:slf4j-jdk14:2.0.17");
+                    "org.slf4j:slf4j-jdk14:2.0.20");
 
     /** The parent that manages versions as our build does. */
     private static final String OURS = "doudou-reactor";

@@ -9,7 +9,7 @@
     <!-- region: parent -->
     <groupId>io.doudou</groupId>
     <artifactId>doudou-parent</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>0.4.1-SNAPSHOT</version>
     <!-- endregion -->
     <relativePath>../../release/parent/pom.xml</relativePath>
   </parent>

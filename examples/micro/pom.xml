@@ -8,7 +8,7 @@
   <parent>
     <groupId>io.doudou</groupId>
     <artifactId>doudou-parent</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>0.4.1-SNAPSHOT</version>
     <relativePath>../../release/parent/pom.xml</relativePath>
   </parent>
 

@@ -7,12 +7,12 @@
 
   <groupId>io.doudou.examples</groupId>
   <artifactId>example-ownparent</artifactId>
-  <version>0.4.0-SNAPSHOT</version>
+  <version>0.4.1-SNAPSHOT</version>
   <name>Example: ownparent</name>
 
   <!-- region: versions -->
   <properties>
-    <doudou.version>0.4.0-SNAPSHOT</doudou.version>
+    <doudou.version>0.4.1-SNAPSHOT</doudou.version>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

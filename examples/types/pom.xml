@@ -8,7 +8,7 @@
   <parent>
     <groupId>io.doudou</groupId>
     <artifactId>doudou-parent</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>0.4.1-SNAPSHOT</version>
     <relativePath>../../release/parent/pom.xml</relativePath>
   </parent>
 
@@ -56,7 +56,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
-      <version>2.0.17</version>
+      <version>2.0.20</version>
       <scope>test</scope>
     </dependency>
     <dependency>

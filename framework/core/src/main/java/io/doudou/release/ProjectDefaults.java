@@ -45,7 +45,18 @@ public final class ProjectDefaults {
 
     private static boolean isValid(String text) {
         var release = ReleaseNumber.of(text.strip());
-        return text.isBlank() || (release.isPresent() && isKnown(release.get()));
+        return text.isBlank()
+                || (release.isPresent() && (isKnown(release.get()) || isAnnounced(release.get())));
+    }
+
+    /** A release that only fixes faults may warn of the next one's rules, which a node can try. */
+    private static boolean isAnnounced(ReleaseNumber release) {
+        for (var rule : StricterRule.values()) {
+            if (rule.since().equals(release)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static boolean isKnown(ReleaseNumber release) {

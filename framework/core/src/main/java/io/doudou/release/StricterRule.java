@@ -148,7 +148,9 @@ public enum StricterRule {
             "no error, but TLS: a Kubernetes port named https, without an appProtocol, is called"
                     + " with TLS"),
     UNREADABLE_JSON_UPDATES(
-            "0.4.0", "at run time: an update over a JSON document that the record cannot read");
+            "0.4.0", "at run time: an update over a JSON document that the record cannot read"),
+    GROUPS_AS_ROLES(
+            "0.5.0", "at run time: a token's groups count as roles only if a setting names them");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

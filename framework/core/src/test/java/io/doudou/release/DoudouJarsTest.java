@@ -45,8 +45,8 @@ class DoudouJarsTest {
                 .isPresent();
         assertThat(
                         conflict(
-                                stamped("core", "0.4.0-SNAPSHOT", "bbbb"),
-                                stamped("app", "0.4.0-SNAPSHOT", "aaaa")))
+                                stamped("core", "0.4.1-SNAPSHOT", "bbbb"),
+                                stamped("app", "0.4.1-SNAPSHOT", "aaaa")))
                 .isEmpty();
     }
 
@@ -76,10 +76,13 @@ class DoudouJarsTest {
 
     @Test
     void thisBuildKnowsItsVersion() {
-        assertThat(ReleaseNumber.current().orElseThrow()).isGreaterThan(ReleaseNumber.FIRST);
+        var current = ReleaseNumber.current().orElseThrow();
+        var next = new ReleaseNumber(current.major(), current.minor() + 1, 0);
+
+        assertThat(current).isGreaterThan(ReleaseNumber.FIRST);
         assertThat(StricterRule.values())
-                .as("rules of releases that are later than this one")
-                .allMatch(rule -> rule.binds(ReleaseNumber.current().orElseThrow()));
+                .as("rules of later releases; only a release of fixes announces the next one's")
+                .allMatch(rule -> rule.binds(current.patch() == 0 ? current : next));
     }
 
     private static Optional<String> conflict(URL... jars) throws IOException {

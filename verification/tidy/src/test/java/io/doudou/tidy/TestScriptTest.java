@@ -147,7 +147,7 @@ class TestScriptTest {
                 """
                 #!/bin/sh
                 echo "$*" >"$HOME/arguments"
-                echo '[INFO] Building Doudou core 0.4.0-SNAPSHOT    [1/2]'
+                echo '[INFO] Building Doudou core 0.4.1-SNAPSHOT    [1/2]'
                 echo '%s'
                 """
                         .formatted(summary));
