@@ -4,6 +4,8 @@ import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.app.feature.Feature;
+import io.doudou.app.feature.ServerPlan;
 import io.doudou.health.Check;
 import io.doudou.health.Inspection;
 import io.doudou.health.Resource;
@@ -25,6 +27,7 @@ import java.io.File;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.logging.Level;
 
@@ -88,6 +91,27 @@ class WarmUpTest {
 
             eventually(() -> rounds.get() > 0);
             assertThat(log.records()).anyMatch(each -> each.getMessage().contains("not warmed"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyANodeThatWarmsUpQueuesTheRequestsOfItsColdRoutes(boolean warmsUp) {
+        var isCold = new AtomicBoolean(!warmsUp);
+        class Observer implements Resource, Feature {
+            @Override
+            public void ready(ServerPlan plan) {
+                isCold.set(plan.isCold());
+            }
+
+            @Override
+            public void close() {}
+        }
+        try (var app = Local.application(Map.of("GDD_WARM_UP", "" + warmsUp))) {
+            app.use(new Observer());
+            app.start();
+
+            eventually(() -> isCold.get() == warmsUp);
         }
     }
 

@@ -1,0 +1,49 @@
+package io.doudou.contract;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import java.time.LocalDate;
+import java.util.stream.Collectors;
+
+/** A changed access rule is reported as weaker, as stricter, or as both. */
+class RuleComparisonTest {
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    roles:admin          | roles:admin,clerk    | WEAKER_RULE
+                    roles:admin,clerk    | roles:admin          | STRICTER_RULE
+                    roles:admin          | roles:clerk          | STRICTER_RULE WEAKER_RULE
+                    roles:admin,clerk    | roles:clerk,admin    | ''
+                    roles:admin && clerk | roles:admin          | WEAKER_RULE
+                    roles:admin          | roles:admin && clerk | STRICTER_RULE
+                    roles:admin          | logged-in            | WEAKER_RULE
+                    anyone               | logged-in            | STRICTER_RULE
+                    """)
+    void eachCallerWhoGainsOrLosesAccessIsReported(String before, String after, String effects) {
+        var breaks = Comparison.between(contract(before), contract(after), LocalDate.EPOCH);
+
+        assertThat(
+                        breaks.stream()
+                                .map(it -> it.effect().name())
+                                .sorted()
+                                .collect(Collectors.joining(" ")))
+                .isEqualTo(effects);
+    }
+
+    private static Contract contract(String access) {
+        return Contract.parse(
+                """
+                format 2
+                service shop.Orders orders
+                  method getOrder route="GET /order" access="%s"
+                end
+                """
+                        .formatted(access));
+    }
+}
