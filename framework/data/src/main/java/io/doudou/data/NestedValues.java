@@ -68,8 +68,10 @@ final class NestedValues {
         if (value instanceof Record row) {
             return exact(row, dialect);
         }
-        // jOOQ takes the lists and maps of its JSON parser for those of the column.
+        // jOOQ 3.21.7 takes the lists and maps of its JSON parser for those of the column, and a
+        // program may have that version.
         if ((value instanceof List || value instanceof Map)
+                && isPlainJson(value)
                 && field.getConverter().fromType() == JSON.class) {
             var document = DSL.val(value, SQLDataType.JSON).getValue();
             return ((Converter<JSON, ?>) field.getConverter()).from(document);
@@ -83,6 +85,18 @@ final class NestedValues {
                             .formatted(field.getName(), DOUBLE_DIGITS));
         }
         return value;
+    }
+
+    private static boolean isPlainJson(@Nullable Object value) {
+        return switch (value) {
+            case List<?> list -> list.stream().allMatch(NestedValues::isPlainJson);
+            case Map<?, ?> map ->
+                    map.keySet().stream().allMatch(String.class::isInstance)
+                            && map.values().stream().allMatch(NestedValues::isPlainJson);
+            case String _, Number _, Boolean _ -> true;
+            case null -> true;
+            default -> false;
+        };
     }
 
     private static <T> T read(JsonType<T> type, JSON document) {
