@@ -27,6 +27,11 @@ record ReleaseZip(Path file) {
         return new ReleaseZip(Path.of(lastLine("dev/earlier-release", commit)));
     }
 
+    /** The commit of the release before this tree's, by the changelog. */
+    static String previousCommit() throws IOException, InterruptedException {
+        return lastLine("dev/version", "--previous");
+    }
+
     /** The eight characters that name the last commit. */
     static String lastCommit() throws IOException, InterruptedException {
         return lastLine("git", "rev-parse", "HEAD").substring(0, 8);

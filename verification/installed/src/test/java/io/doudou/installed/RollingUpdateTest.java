@@ -76,6 +76,12 @@ class RollingUpdateTest {
 
     @Test
     @Tag("long")
+    void theSameHoldsBesideNodesOfThePreviousRelease() throws Exception {
+        beginWith(ReleaseZip.previousCommit());
+    }
+
+    @Test
+    @Tag("long")
     void theSameHoldsBesideNodesOfRelease010() throws Exception {
         beginWith("dd47eba76");
     }

@@ -4,6 +4,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
@@ -17,13 +19,15 @@ class UpgradeTest {
 
     @Test
     void aProjectOfThePreviousReleaseRunsTheNewCode() throws Exception {
-        upgradeFrom("dd47eba76");
+        upgradeFrom(ReleaseZip.previousCommit());
     }
 
-    @Test
+    /** These two lack a version of their own, and the stamp in their jars. */
+    @ParameterizedTest
+    @ValueSource(strings = {"dd47eba76", "05b1fff7"})
     @Tag("long")
-    void aProjectOfTheReleaseBeforeItRunsTheNewCode() throws Exception {
-        upgradeFrom("05b1fff7");
+    void aProjectOfRelease010RunsTheNewCode(String commit) throws Exception {
+        upgradeFrom(commit);
     }
 
     private void upgradeFrom(String commit) throws Exception {

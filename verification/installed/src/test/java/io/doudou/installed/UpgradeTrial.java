@@ -74,8 +74,16 @@ final class UpgradeTrial {
         user.run(project, "mvn", "-q", "package");
         copy(project.resolve("service/target/lib"), oldLibraries);
 
-        assertThat(serve(project, jar(project))).doesNotContain("with Doudou");
-        assertThat(serve(project, user.command("svc", "run"))).doesNotContain("with Doudou");
+        assertIsEarlier(serve(project, jar(project)));
+        assertIsEarlier(serve(project, user.command("svc", "run")));
+    }
+
+    private void assertIsEarlier(String log) {
+        if (earlier.version().equals("0.1.0")) {
+            assertThat(log).doesNotContain("with Doudou");
+        } else {
+            assertThat(log).contains("with Doudou " + earlier.version() + " (commit ");
+        }
     }
 
     /** That machine installs nothing. */
@@ -105,7 +113,7 @@ final class UpgradeTrial {
 
         assertThat(output)
                 .contains(
-                        "Doudou 0.1.0 to " + current.version(),
+                        "Doudou " + earlier.version() + " to " + current.version(),
                         "Not searched:",
                         "Still to do:",
                         "Tests run: ");
@@ -168,14 +176,14 @@ final class UpgradeTrial {
                 .hasSameBinaryContentAs(
                         home.resolve(current.folder()).resolve("repository").resolve(core));
         assertThat(user.doudou(home.resolve("other"), "add", "mcp"))
-                .contains("other uses Doudou 0.1.0", "doudou upgrade");
+                .contains("other uses Doudou " + earlier.version(), "doudou upgrade");
     }
 
     void checkThatJarsOfBothReleasesDoNotStart() throws Exception {
         var old = oldLibraries + "/*";
         var upgraded = project.resolve("service/target/lib") + "/*";
-        var oldCore = oldLibraries.resolve("doudou-core-0.1.0.jar").toString();
-        var oldGrpc = oldLibraries.resolve("doudou-grpc-0.1.0.jar").toString();
+        var oldCore = oldLibraries.resolve("doudou-core-" + earlier.version() + ".jar").toString();
+        var oldGrpc = oldLibraries.resolve("doudou-grpc-" + earlier.version() + ".jar").toString();
         for (var jars :
                 List.of(
                         List.of(old, upgraded),
@@ -192,7 +200,10 @@ final class UpgradeTrial {
 
             assertThat(run.status()).as(run.output()).isOne();
             assertThat(run.output())
-                    .contains("jars of different releases of Doudou", "0.1.0", current.version());
+                    .contains(
+                            "jars of different releases of Doudou",
+                            earlier.version(),
+                            current.version());
         }
     }
 

@@ -53,6 +53,16 @@ class VersionScriptTest {
     }
 
     @Test
+    void thePreviousReleaseIsTheNewestDatedOneThatIsNotThisTreesOwn() throws Exception {
+        var previous = hash();
+        commit("## 7.1.0 (not released)\n## 7.0.0 (2030-01-02)\n## 6.0.0 (2029-01-02)");
+        assertThat(folder.output("tree/dev/version --previous")).startsWith(previous);
+
+        commit(RELEASED + "\n## 7.0.0 (2030-01-02)");
+        assertThat(folder.output("tree/dev/version --previous")).startsWith(previous);
+    }
+
+    @Test
     void aMergeOfTheReleaseIsALaterCommit() throws Exception {
         inTree("git checkout -q -b release");
         commit(RELEASED);
