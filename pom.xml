@@ -22,6 +22,7 @@
   <modules>
     <!-- First, because it needs no other module and reports in seconds. -->
     <module>verification/text</module>
+    <module>verification/lanes</module>
 
     <module>framework/core</module>
     <module>framework/gossip</module>
@@ -97,7 +98,7 @@
     <!-- The scripts dev/package and doudou pass the commit. Other builds do not, so that a new commit alone rebuilds no jar. -->
     <doudou.commit>unknown</doudou.commit>
 
-    <amqp-client.version>5.38.0</amqp-client.version>
+    <amqp-client.version>5.39.0</amqp-client.version>
     <brotli4j.version>1.24.0</brotli4j.version>
     <paho.version>1.2.5</paho.version>
     <curator.version>5.9.0</curator.version>
@@ -113,16 +114,16 @@
     <kafka.version>4.4.0</kafka.version>
     <jooq.version>3.21.10</jooq.version>
     <jib.version>0.28.1</jib.version>
-    <jnats.version>2.26.2</jnats.version>
+    <jnats.version>2.26.4</jnats.version>
     <jackson.version>2.21.9</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus-jose-jwt.version>10.10</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <jspecify.version>1.0.1</jspecify.version>
     <mariadb-driver.version>4.0.0</mariadb-driver.version>
     <mysql-driver.version>26.10.0</mysql-driver.version>
     <mysql-server.version>8.0.12-5</mysql-server.version>
     <postgresql-driver.version>42.7.15</postgresql-driver.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <jakarta.validation.version>3.1.1</jakarta.validation.version>
     <javapoet.version>0.23.0</javapoet.version>
     <logback.version>1.5.38</logback.version>
@@ -135,7 +136,7 @@
     <opentelemetry.version>1.68.0</opentelemetry.version>
     <swagger-ui.version>5.35.1</swagger-ui.version>
     <dagre.version>0.8.4</dagre.version>
-    <lodash.version>4.17.21</lodash.version>
+    <lodash.version>4.18.1</lodash.version>
     <uplot.version>1.6.30</uplot.version>
 
     <archunit.version>1.5.1</archunit.version>
@@ -725,6 +726,17 @@
         <targetPath>META-INF/doudou</targetPath>
       </resource>
     </resources>
+    <testResources>
+      <testResource>
+        <directory>${project.basedir}/src/test/resources</directory>
+      </testResource>
+      <!-- Tests have the defaults of a new project, unless they choose others with GDD_DEFAULTS. -->
+      <testResource>
+        <directory>${project.basedir}/../../dev/test.d/defaults</directory>
+        <filtering>true</filtering>
+        <targetPath>META-INF/doudou/defaults/programs</targetPath>
+      </testResource>
+    </testResources>
     <pluginManagement>
       <plugins>
         <plugin>

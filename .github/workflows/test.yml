@@ -38,9 +38,7 @@ jobs:
         uses: actions/upload-artifact@v5
         with:
           name: test-output-${{ matrix.os }}
-          path: |
-            target/test-*.log
-            **/target/surefire-reports
+          path: '**/target/test-*.log'
 
   systems:
     runs-on: ubuntu-latest
@@ -82,6 +80,4 @@ jobs:
         uses: actions/upload-artifact@v5
         with:
           name: test-output-systems
-          path: |
-            target/test-*.log
-            **/target/surefire-reports
+          path: '**/target/test-*.log'

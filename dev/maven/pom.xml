@@ -1,7 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <!--
-  What Maven's own process gets from dev/test: a builder that begins with the modules that others wait for, and an agent that brings the
-  checks of the compiler. Libraries of an agent are loaded once. Without it the compiler of each module loads Error Prone's
+  What Maven's own process gets from dev/test: an agent that brings the checks of the compiler.
+  Libraries of an agent are loaded once. Without it the compiler of each module loads Error Prone's
   classes again, and has to warm them up, which doubles the processor time of compiling.
 -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
@@ -49,28 +49,6 @@
             </manifestEntries>
           </archive>
         </configuration>
-      </plugin>
-      <plugin>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <phase>package</phase>
-            <goals>
-              <goal>copy</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>io.takari.maven</groupId>
-                  <artifactId>takari-smart-builder</artifactId>
-                  <version>1.1.1</version>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}</outputDirectory>
-              <stripVersion>true</stripVersion>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>

@@ -22,9 +22,9 @@ import javax.xml.parsers.ParserConfigurationException;
  * Selects modules for {@code dev/test}, and prints their folders. The script runs this source file
  * directly in the root of the tree, so it may use only the JDK.
  *
- * <p>{@code named NAME...} selects these modules and those inside them. {@code affected} reads the
- * paths of changed files from standard input, and selects their modules and all that depend on
- * them.
+ * <p>{@code all} selects every module. {@code named NAME...} selects these modules and those inside
+ * them. {@code affected} reads the paths of changed files from standard input, and selects their
+ * modules and all that depend on them.
  */
 final class Reactor {
 
@@ -64,6 +64,7 @@ final class Reactor {
         var reactor = new Reactor(modulesBelow("", read("")));
         var selected =
                 switch (arguments[0]) {
+                    case "all" -> reactor.modules.stream();
                     case "named" -> Stream.of(arguments).skip(1).flatMap(reactor::named);
                     case "affected" -> reactor.affectedBy(standardInput()).stream();
                     default -> throw new IllegalArgumentException("Unknown: " + arguments[0]);

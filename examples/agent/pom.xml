@@ -17,6 +17,7 @@
   <name>Example: agent</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>notes.Notes</doudou.main>
   </properties>
 

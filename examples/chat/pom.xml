@@ -17,6 +17,7 @@
   <name>Example: chat</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>chat.Channels</doudou.main>
   </properties>
 

@@ -17,6 +17,7 @@
   <name>Example: construction</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <avaje.inject.version>12.4</avaje.inject.version>
     <micrometer.version>1.18.0</micrometer.version>
     <micrometer.tracing.version>1.8.0</micrometer.tracing.version>

@@ -17,6 +17,7 @@
   <name>Example: files</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>files.Main</doudou.main>
   </properties>
 

@@ -17,6 +17,10 @@
   <name>Example: folder</name>
 
   <!-- region: dependencies -->
+  <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.doudou</groupId>

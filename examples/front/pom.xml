@@ -17,6 +17,7 @@
   <name>Example: front</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>front.FrontDoor</doudou.main>
   </properties>
 

@@ -17,6 +17,7 @@
   <name>Example: gosd</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>gosd.Provider</doudou.main>
   </properties>
 

@@ -19,6 +19,7 @@
   <name>Example: hello</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>hello.Hello</doudou.main>
   </properties>
 

@@ -16,6 +16,10 @@
   <artifactId>example-jsonrpc</artifactId>
   <name>Example: jsonrpc</name>
 
+  <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.doudou</groupId>

@@ -17,6 +17,7 @@
   <name>Example: login</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>library.Loans</doudou.main>
   </properties>
 

@@ -17,6 +17,7 @@
   <name>Example: lombok</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>shelf.Shelf</doudou.main>
     <lombok.version>1.18.48</lombok.version>
     <mapstruct.version>1.6.3</mapstruct.version>

@@ -17,6 +17,7 @@
   <name>Example: micro</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>micro.greeter.Main</doudou.main>
   </properties>
 

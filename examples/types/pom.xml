@@ -17,6 +17,7 @@
   <name>Example: types</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>types.Main</doudou.main>
   </properties>
 

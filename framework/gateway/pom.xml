@@ -99,6 +99,9 @@
             <id>default-testCompile</id>
             <configuration>
               <proc>full</proc>
+              <compilerArgs combine.children="append">
+                <arg>-Adoudou.defaults=${project.version}</arg>
+              </compilerArgs>
               <annotationProcessorPaths>
                 <path>
                   <groupId>io.doudou</groupId>

@@ -243,7 +243,7 @@
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
-        <version>4.2.21.Final</version>
+        <version>4.2.22.Final</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -270,7 +270,7 @@
       <dependency>
         <groupId>com.rabbitmq</groupId>
         <artifactId>amqp-client</artifactId>
-        <version>5.38.0</version>
+        <version>5.39.0</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.paho</groupId>
@@ -300,7 +300,7 @@
       <dependency>
         <groupId>io.nats</groupId>
         <artifactId>jnats</artifactId>
-        <version>2.26.2</version>
+        <version>2.26.4</version>
       </dependency>
       <dependency>
         <groupId>io.opentelemetry</groupId>

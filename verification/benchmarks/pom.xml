@@ -17,6 +17,7 @@
   <description>What a request costs; not shipped.</description>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>io.doudou.benchmarks.Main</doudou.main>
     <!-- Also of the library of Pub/Sub. -->
     <grpc.version>1.83.0</grpc.version>

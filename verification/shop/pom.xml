@@ -17,6 +17,7 @@
   <name>Doudou shop on every plugin</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>shop.Shop</doudou.main>
   </properties>
 

@@ -16,6 +16,7 @@
   <name>Doudou benchmarks: data</name>
 
   <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <doudou.main>databench.DataBench</doudou.main>
   </properties>
 

@@ -89,7 +89,9 @@ class CompiledDefaultsTest {
     @Test
     void theSettingWinsAndMustNameAKnownRelease() {
         assertThat(ProjectDefaults.of(ProjectDefaults.addTo(setTo("0.2")))).hasToString("0.2.0");
-        assertThat(ProjectDefaults.of(ProjectDefaults.addTo(setTo("")))).hasToString("0.1.0");
+        assertThat(ProjectDefaults.of(ProjectDefaults.addTo(setTo(""))))
+                .as("the defaults that the build gives these tests")
+                .isEqualTo(ReleaseNumber.current().orElseThrow());
         assertThatThrownBy(() -> ProjectDefaults.of(setTo("99.0.0")))
                 .hasMessageContainingAll("GDD_DEFAULTS", "this or an earlier release");
     }

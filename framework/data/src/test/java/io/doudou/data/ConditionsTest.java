@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import static io.doudou.data.BookTable.BOOK;
+import static io.doudou.data.EarlierDao.earlier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -196,7 +197,8 @@ class ConditionsTest {
         for (var condition : List.of(BOOK.AUTHOR.eq("Austen"), BOOK.TITLE.contains("o"))) {
             var before = books.select(condition, BOOK.TITLE.asc());
             assertThat(before).hasSize(2);
-            assertThat(books.updatePresentWhere(condition, by("Jane Austen"))).isEqualTo(2);
+            assertThat(earlier(database, books).updatePresentWhere(condition, by("Jane Austen")))
+                    .isEqualTo(2);
             for (var book : before) {
                 assertThat(books.get(book.id()).orElseThrow())
                         .extracting(Book::author, Book::price, Book::version)

@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import static io.doudou.data.BookTable.BOOK;
+import static io.doudou.data.EarlierDao.earlier;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -193,8 +194,8 @@ abstract class DaoContract {
     void aStatementMayHaveNothingToSet() {
         var loans = LoanDao.of(database);
         var loan = loans.insert(new Loan(1, 7, 14));
-        assertThat(loans.updatePresent(new Loan(1, 7, 0))).isPresent();
-        assertThat(loans.updatePresent(new Loan(2, 7, 0))).isEmpty();
+        assertThat(earlier(database, loans).updatePresent(new Loan(1, 7, 0))).isPresent();
+        assertThat(earlier(database, loans).updatePresent(new Loan(2, 7, 0))).isEmpty();
         assertThat(loans.select(noCondition())).containsExactly(loan);
 
         Tables.update(database, Ticket.class);
@@ -219,7 +220,9 @@ abstract class DaoContract {
         assertThat(books.select(noCondition())).containsExactly(renamed);
 
         // Columns that the record leaves unset keep their values: here the author.
-        var titled = books.upsertPresent(Book.of("Dune", "", "0").withTitle("Children of Dune"));
+        var titled =
+                earlier(database, books)
+                        .upsertPresent(Book.of("Dune", "", "0").withTitle("Children of Dune"));
         assertThat(titled.title()).isEqualTo("Children of Dune");
         assertThat(titled.author()).isEqualTo("Frank Herbert");
         assertThat(titled.price()).isEqualByComparingTo("9");
@@ -265,7 +268,8 @@ abstract class DaoContract {
                 .isEqualTo(2);
         assertThat(loans.get(new LoanDao.Key(2, 7))).contains(new Loan(2, 7, 30));
         assertThat(loans.get(new LoanDao.Key(3, 8))).contains(new Loan(3, 8, 14));
-        assertThat(loans.updatePresentWhere(noCondition(), new Loan(0, 0, 0))).isZero();
+        assertThat(earlier(database, loans).updatePresentWhere(noCondition(), new Loan(0, 0, 0)))
+                .isZero();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import static io.doudou.data.EarlierDao.earlier;
 import static io.doudou.data.EssayTable.ESSAY;
 import static io.doudou.data.MomentTable.MOMENT;
 import static io.doudou.data.ShelfTable.SHELF;
@@ -51,7 +52,7 @@ abstract class FaithfulWritesContract {
     @Test
     void anUpsertOfAnOutdatedRecordIsRefused() {
         Tables.update(database, Label.class, Book.class);
-        var labels = LabelDao.of(database);
+        var labels = earlier(database, LabelDao.of(database));
         labels.upsert(new Label("new", "fresh", 0));
         var first = labels.upsert(new Label("new", "first", 0));
         var second = labels.upsert(new Label("new", "second", first.version()));
@@ -75,7 +76,7 @@ abstract class FaithfulWritesContract {
     @Test
     void aStrictDaoRefusesCallsThatWouldLoseAValue() {
         Tables.update(database, Label.class);
-        var labels = new StrictLabels(database);
+        var labels = LabelDao.of(database);
         var read = labels.upsert(new Label("a", "100", 0));
         var later = labels.upsert(new Label("a", "150", 0));
         var empty = new Label("a", "", 1);

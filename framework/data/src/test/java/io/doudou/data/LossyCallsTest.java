@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import static io.doudou.data.EarlierDao.earlier;
 import static io.doudou.data.EssayTable.ESSAY;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -28,11 +29,11 @@ class LossyCallsTest {
     @Test
     void anUpsertOfTheFirstVersionOverALaterOneWarnsOnce() {
         try (var database = Databases.open(Dialect.H2, Label.class)) {
-            var read = LabelDao.of(database).upsert(new Label("a", "100", 0));
-            LabelDao.of(database).upsert(new Label("a", "150", 0));
+            var read = earlier(database, LabelDao.of(database)).upsert(new Label("a", "100", 0));
+            earlier(database, LabelDao.of(database)).upsert(new Label("a", "150", 0));
             assertThat(log.records()).isEmpty();
-            LabelDao.of(database).upsert(read);
-            LabelDao.of(database).upsert(read);
+            earlier(database, LabelDao.of(database)).upsert(read);
+            earlier(database, LabelDao.of(database)).upsert(read);
             assertThat(log.with("upsert of label overwrites")).hasSize(1);
         }
     }
@@ -40,7 +41,7 @@ class LossyCallsTest {
     @Test
     void aSkippedZeroWarnsIfTheRowHasAnotherValue() {
         try (var database = Databases.open(Dialect.H2, Loan.class)) {
-            var loans = LoanDao.of(database);
+            var loans = earlier(database, LoanDao.of(database));
             loans.updatePresent(loans.insert(new Loan(1, 1, 0)));
             loans.updatePresent(new Loan(1, 1, 14));
             assertThat(log.records()).isEmpty();
@@ -52,7 +53,7 @@ class LossyCallsTest {
     @Test
     void aStreamInsideATransactionWarns() {
         try (var database = Databases.open(Dialect.H2, Loan.class)) {
-            var loans = LoanDao.of(database);
+            var loans = earlier(database, LoanDao.of(database));
             loans.stream(noCondition()).close();
             assertThat(log.records()).isEmpty();
             database.transaction(() -> loans.stream(noCondition()).close());

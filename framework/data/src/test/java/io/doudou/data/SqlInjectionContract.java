@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import static io.doudou.data.EarlierDao.earlier;
 import static io.doudou.data.WordTable.WORD;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -52,13 +53,17 @@ abstract class SqlInjectionContract {
             var word = words.insert(new Word(text, text, null, 1));
             assertThat(words.get(text)).contains(word);
             assertStored(words.update(word(text, text, 2)).orElseThrow());
-            assertThat(words.updatePresent(word(text, text + text, 0))).isPresent();
+            assertThat(earlier(database, words).updatePresent(word(text, text + text, 0)))
+                    .isPresent();
             assertStored(word(text, text + text, 2));
             assertStored(words.upsert(word(text, text, 3)));
-            assertStored(words.upsertPresent(word(text, text + text, 0)));
+            assertStored(earlier(database, words).upsertPresent(word(text, text + text, 0)));
             assertThat(words.updateWhere(WORD.SELECT.eq(text), word("", text, 4))).isOne();
             assertStored(word(text, text, 4));
-            assertThat(words.updatePresentWhere(WORD.GROUP.eq(text), word("", text + text, 0)))
+            assertThat(
+                            earlier(database, words)
+                                    .updatePresentWhere(
+                                            WORD.GROUP.eq(text), word("", text + text, 0)))
                     .isOne();
             assertStored(word(text, text + text, 4));
             assertThat(words.delete(text)).isTrue();

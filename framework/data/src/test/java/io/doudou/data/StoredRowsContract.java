@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import static io.doudou.data.BookTable.BOOK;
+import static io.doudou.data.EarlierDao.earlier;
 import static io.doudou.data.PaymentTable.PAYMENT;
 import static io.doudou.data.ScoreTable.SCORE;
 
@@ -101,7 +102,8 @@ abstract class StoredRowsContract {
     @Test
     void aPartialUpdateReturnsTheWholeRow() {
         var score = scores.insert(new Score(0, 5));
-        assertThat(scores.updatePresent(new Score(score.id(), 0))).contains(score);
+        assertThat(earlier(database, scores).updatePresent(new Score(score.id(), 0)))
+                .contains(score);
     }
 
     @Test

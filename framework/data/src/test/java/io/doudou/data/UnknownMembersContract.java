@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import static io.doudou.data.BasketTable.BASKET;
+import static io.doudou.data.EarlierDao.earlier;
 import static io.doudou.data.LabelledTable.LABELLED;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,7 +10,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.data.Basket.Content;
 import io.doudou.data.Basket.Line;
 import io.doudou.data.schema.Tables;
-import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -62,7 +61,7 @@ abstract class UnknownMembersContract {
                 CompletableFuture.runAsync(
                         () -> {
                             for (int i = 0; i < 40; i++) {
-                                baskets.upsert(new Basket(1, content(i), 0));
+                                earlier(database, baskets).upsert(new Basket(1, content(i), 0));
                             }
                         });
         for (int i = 0; i < 40; i++) {
@@ -97,6 +96,7 @@ abstract class UnknownMembersContract {
 
     @Test
     void anUpdateOverAnUnreadableDocumentWarnsOldProjects() {
+        openWithDefaults("0.3.0");
         store("{'a':'unreadable'}");
         try (var log = new LogLines(Dao.class)) {
             baskets.update(new Basket(1, content(5), 0));
@@ -107,14 +107,15 @@ abstract class UnknownMembersContract {
 
     private void openNewProject() {
         database.close();
-        database =
-                Database.of(
-                        Settings.ofProperties(
-                                Map.of(
-                                        "GDD_DB_URL",
-                                        Databases.create(dialect),
-                                        "GDD_DEFAULTS",
-                                        "0.4.0")));
+        database = Database.at(Databases.create(dialect));
+    }
+
+    private void openWithDefaults(String release) {
+        database.close();
+        database = Databases.withDefaults(release, Databases.create(dialect));
+        Tables.update(database, Basket.class);
+        baskets = BasketDao.of(database);
+        baskets.upsert(new Basket(1, content(0), 0));
     }
 
     @Test

@@ -17,8 +17,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.spi.ToolProvider;
 
-/** The script {@code dev/test} in a small tree, with a Maven that only prints results. */
+/**
+ * The script {@code dev/test} in a small tree, with a Maven that builds nothing, and a runner that
+ * only prints its arguments.
+ */
 @DisabledOnOs(OS.WINDOWS)
 class TestScriptTest {
 
@@ -46,8 +50,8 @@ class TestScriptTest {
         pom("release/bom", dependency("core"));
         pom("examples", "<modules><module>shop</module></modules>");
         pom("examples/shop", dependency("redis"));
-        write(root.resolve("plugins/redis/src/test/java/a/RedisTest.java"), "");
-        installMaven("[INFO] Tests run: 3, Failures: 0, Errors: 0, Skipped: 0");
+        installMaven("exit 0");
+        installRunner();
     }
 
     /** The folders in which the script finds its tools. */
@@ -60,31 +64,52 @@ class TestScriptTest {
         var lane = test();
 
         assertThat(lane.output())
-                .contains("  Doudou core [1/2]\n", "\n3 passed, 0 failed, 0 skipped\n");
+                .contains("  building module 10/20\n", "The lane 'default' passed")
+                .contains(
+                        "[default, framework/core, plugins/redis, plugins/nats, release/bom,"
+                                + " examples, examples/shop]");
         assertThat(lane.status()).isZero();
         assertThat(folder.resolve("arguments")).content().doesNotContain("-pl");
     }
 
     @Test
     void aFailedTestFailsTheLane() throws Exception {
-        installMaven("[ERROR] Tests run: 4, Failures: 1, Errors: 1, Skipped: 0");
+        write(root.resolve("fails"), "");
 
         var lane = test();
 
-        assertThat(lane.output()).contains("\n2 passed, 2 failed, 0 skipped\n", "FAILED after");
+        assertThat(lane.output()).contains("FAILED after");
         assertThat(lane.status()).isEqualTo(1);
     }
 
     @Test
-    void aNameSelectsItsModuleAndThoseInside() throws Exception {
-        assertThat(test("redis", "./examples/").status()).isZero();
+    void afterAFailedBuildNoTestRunsOnOldClasses() throws Exception {
+        installMaven("echo '[ERROR] A.java is wrong'; exit 1");
 
+        var lane = test();
+
+        assertThat(lane.output())
+                .contains("A.java is wrong", "The build FAILED")
+                .doesNotContain("[default");
+        assertThat(lane.status()).isEqualTo(1);
+    }
+
+    @Test
+    void aBuiltTreeIsTestedWithoutMaven() throws Exception {
+        assertThat(test("--built", "thorough", "redis").output())
+                .contains("[thorough, plugins/redis]");
+        assertThat(folder.resolve("arguments")).doesNotExist();
+    }
+
+    @Test
+    void aNameSelectsItsModuleAndThoseInside() throws Exception {
+        var lane = test("redis", "./examples/");
+
+        assertThat(lane.status()).isZero();
         assertThat(folder.resolve("arguments"))
                 .content()
-                .contains("-pl plugins/redis,examples,examples/shop -am");
-        assertThat(root.resolve("target/test-default.txt"))
-                .content()
-                .startsWith("a/RedisTest.java\n");
+                .contains("-pl verification/lanes,plugins/redis,examples,examples/shop -am");
+        assertThat(lane.output()).contains("[default, plugins/redis, examples, examples/shop]");
     }
 
     @Test
@@ -93,12 +118,9 @@ class TestScriptTest {
         write(compiled, "");
         write(root.resolve("plugins/nats/target/maven-status/inputFiles.lst"), "");
 
-        assertThat(test("thorough").status()).isZero();
+        assertThat(test("thorough").output()).contains("[thorough, ", "'thorough' passed");
         assertThat(compiled).doesNotExist();
-        assertThat(folder.resolve("arguments"))
-                .content()
-                .contains("-Dgroups=thorough&")
-                .doesNotContain("unchecked");
+        assertThat(folder.resolve("arguments")).content().doesNotContain("unchecked");
     }
 
     @Test
@@ -114,12 +136,12 @@ class TestScriptTest {
     void aChangeSelectsTheModulesThatDependOnIt() throws Exception {
         commitEverything();
         assertThat(test("changed", "HEAD").output())
-                .contains("0 modules are affected", "\nTesting verification/text\n");
+                .contains("0 modules are affected", "[default,thorough, verification/text]");
 
         write(root.resolve("framework/core/New.java"), "");
         assertThat(test("changed", "HEAD").output())
                 .startsWith("3 modules are affected")
-                .contains("Testing examples/shop framework/core plugins/redis verification/text\n");
+                .contains("examples/shop, framework/core, plugins/redis, verification/text]");
     }
 
     private void commitEverything() throws IOException, InterruptedException {
@@ -140,18 +162,46 @@ class TestScriptTest {
                 .allSatisfy(step -> assertThat(step.status()).as(step.output()).isZero());
     }
 
-    private void installMaven(String summary) throws IOException {
+    private void installMaven(String lastLine) throws IOException {
         var maven = folder.resolve("bin/mvn");
         write(
                 maven,
                 """
                 #!/bin/sh
                 echo "$*" >"$HOME/arguments"
-                echo '[INFO] Building Doudou core 0.4.1-SNAPSHOT    [1/2]'
-                echo '%s'
+                echo '[INFO] Building Doudou core 1.0    [10/20]'
+                %s
                 """
-                        .formatted(summary));
+                        .formatted(lastLine));
         assertThat(maven.toFile().setExecutable(true)).isTrue();
+    }
+
+    private void installRunner() throws IOException {
+        var target = root.resolve("verification/lanes/target");
+        var source = folder.resolve("LaneRun.java");
+        write(root.resolve(".gitignore"), "target");
+        write(target.resolve("test-classpath.txt"), "");
+        write(
+                source,
+                """
+                package io.doudou.lanes;
+                class LaneRun {
+                    void main(String[] arguments) {
+                        System.out.println(java.util.List.of(arguments));
+                        System.exit(new java.io.File("fails").exists() ? 1 : 0);
+                    }
+                }
+                """);
+        var javac = ToolProvider.findFirst("javac").orElseThrow();
+        assertThat(
+                        javac.run(
+                                System.out,
+                                System.err,
+                                "-proc:none",
+                                "-d",
+                                target + "/classes",
+                                source.toString()))
+                .isZero();
     }
 
     private void pom(String module, String content) throws IOException {

@@ -14,7 +14,6 @@ import io.doudou.data.MyBatisPlugin;
 import io.doudou.data.SpringListener;
 import io.doudou.data.outbox.Outbox;
 import io.doudou.data.transaction.PostingDao;
-import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
 import io.doudou.time.Ticker;
 
@@ -47,7 +46,6 @@ import org.springframework.transaction.support.TransactionTemplate;
 import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.FutureTask;
@@ -63,6 +61,7 @@ abstract class CommitRuleContract extends Clinic {
 
     @Test
     void aDecoratedLazyProxyLetsNoWriteCommitAlone() {
+        useDefaults("0.3.0");
         var source = lazy();
         var spring = spring(source);
         for (var write :
@@ -210,6 +209,7 @@ abstract class CommitRuleContract extends Clinic {
 
     @Test
     void aRollbackAfterOnlyReadingCountsOrIsReported() {
+        useDefaults("0.3.0");
         assertThatThrownBy(() -> ours(() -> readAndRollBack(myBatis(new MyBatisPlugin()))))
                 .hasMessageContaining("a library rolled back");
         assertThat(committed()).isEmpty();
@@ -249,6 +249,7 @@ abstract class CommitRuleContract extends Clinic {
 
     @Test
     void aBatchWithAutoCommitIsRefusedOnlyInATransaction() {
+        useDefaults("0.3.0");
         try (var session = myBatis(new MyBatisPlugin()).openSession(ExecutorType.BATCH, true)) {
             var pets = session.getMapper(PetMapper.class);
             assertThatThrownBy(() -> ours(() -> pets.add(1)))
@@ -303,6 +304,7 @@ abstract class CommitRuleContract extends Clinic {
 
     @Test
     void springsSettingsThatDoNotApplyAreReported() {
+        useDefaults("0.3.0");
         var template =
                 new TransactionTemplate(new DataSourceTransactionManager(database.dataSource()));
         template.setPropagationBehavior(TransactionDefinition.PROPAGATION_NOT_SUPPORTED);
@@ -329,7 +331,7 @@ abstract class CommitRuleContract extends Clinic {
 
     @Test
     void newProjectsRefuseUnclearTransactions() {
-        useNewDefaults();
+        useDefaults("0.4.0");
         assertThatThrownBy(() -> ours(() -> readAndRollBack(myBatis())))
                 .hasMessageContaining("add MyBatisPlugin");
         assertThatThrownBy(this::postAfterTimeout).hasStackTraceContaining("outlasted its timeout");
@@ -338,17 +340,15 @@ abstract class CommitRuleContract extends Clinic {
         assertThat(committed()).isEmpty();
     }
 
-    private void useNewDefaults() {
+    private void useDefaults(String release) {
         database.close();
-        database =
-                Database.of(
-                        Settings.ofProperties(Map.of("GDD_DB_URL", url, "GDD_DEFAULTS", "0.4.0")));
+        database = Databases.withDefaults(release, url);
         jdbc = new JdbcTemplate(database.dataSource());
     }
 
     @Test
     void aSecondManagerCannotEndTheTransactionOfJpa() {
-        useNewDefaults();
+        useDefaults("0.4.0");
         for (boolean listens : List.of(true, false)) {
             var outer = jpaManager();
             var inner = new DataSourceTransactionManager(database.dataSource());
@@ -371,7 +371,7 @@ abstract class CommitRuleContract extends Clinic {
 
     @Test
     void anEntityThatAReadOnlyTransactionDropsTakesTheOtherWritesWithIt() {
-        useNewDefaults();
+        useDefaults("0.4.0");
         var template = new TransactionTemplate(jpaManager());
         template.setReadOnly(true);
         var entities = SharedEntityManagerCreator.createSharedEntityManager(hibernate());
@@ -388,7 +388,7 @@ abstract class CommitRuleContract extends Clinic {
 
     @Test
     void manualFlushingWorksInATransactionAndAcrossThoseOfHibernateAlone() {
-        useNewDefaults();
+        useDefaults("0.4.0");
         ours(() -> persistManually(1, Session::flush));
         ours(() -> failing(this::ours, () -> persistManually(2, _ -> {})));
         try (var session = hibernate().openSession()) {
@@ -411,9 +411,10 @@ abstract class CommitRuleContract extends Clinic {
 
     @Test
     void aBatchFromBeforeATransactionTakesNoWriteOfIt() {
+        useDefaults("0.3.0");
         batchAround(this::ours, 1);
         assertThat(warnings()).contains("put the batch inside");
-        useNewDefaults();
+        useDefaults("0.4.0");
         assertThatThrownBy(() -> batchAround(this::ours, 2))
                 .hasStackTraceContaining("put the batch inside");
         ours(() -> batchAround(Runnable::run, 3));
@@ -426,7 +427,7 @@ abstract class CommitRuleContract extends Clinic {
 
     @Test
     void anAsynchronousWriteIsRefusedWhereItCannotJoin() {
-        useNewDefaults();
+        useDefaults("0.4.0");
         var jooq = database.jooq();
         assertThatThrownBy(() -> ours(() -> await(insert(jooq, 1).executeAsync())))
                 .hasMessageContaining("call execute()");
@@ -446,7 +447,7 @@ abstract class CommitRuleContract extends Clinic {
 
     @Test
     void anUnwrappedConnectionCommitsNothingInATransaction() {
-        useNewDefaults();
+        useDefaults("0.4.0");
         failing(
                 this::ours,
                 () -> {
@@ -462,7 +463,7 @@ abstract class CommitRuleContract extends Clinic {
 
     @Test
     void aBatchThatMyBatisNeverSendsFailsTheTransactionWithoutThePlugin() {
-        useNewDefaults();
+        useDefaults("0.4.0");
         assertThatThrownBy(() -> ours(() -> addInBatch(1, _ -> post(2))))
                 .hasMessageContaining("never sent a batch");
         ours(() -> addInBatch(3, SqlSession::commit));

@@ -12,9 +12,7 @@ import org.junit.jupiter.api.extension.PreInterruptCallback;
 import org.junit.jupiter.api.extension.PreInterruptContext;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-import java.io.IOException;
 import java.lang.reflect.Method;
-import java.nio.file.Path;
 import java.util.Optional;
 
 /**
@@ -22,27 +20,21 @@ import java.util.Optional;
  * not end {@code CompletableFuture.join}, a read from a socket or process, or a busy loop.
  *
  * <p>JUnit finds it when {@code junit.jupiter.extensions.autodetection.enabled} is true. Projects
- * set that for other extensions, so it also needs {@code doudou.test.watchdog=true}. If the
- * variable {@code DOUDOU_TEST_LOAD} names a file, a class first waits until the {@link RunQueue} is
- * within its limit.
+ * set that for other extensions, so it also needs {@code doudou.test.watchdog=true}.
  */
 public final class WatchdogExtension
         implements BeforeAllCallback, InvocationInterceptor, PreInterruptCallback {
 
     private static final String ENABLED = "doudou.test.watchdog";
-    private static final String LOAD = "DOUDOU_TEST_LOAD";
     private static final Namespace NAMESPACE = Namespace.create(WatchdogExtension.class);
 
     /** For JUnit's service loader. */
     public WatchdogExtension() {}
 
     @Override
-    public void beforeAll(ExtensionContext context) throws IOException, InterruptedException {
-        var watchdog = watchdog(context);
-        if (watchdog.isPresent()) {
-            awaitCore(context);
-            watchdog.get().progressed("the start of " + context.getDisplayName());
-        }
+    public void beforeAll(ExtensionContext context) {
+        watchdog(context)
+                .ifPresent(it -> it.progressed("the start of " + context.getDisplayName()));
     }
 
     @Override
@@ -125,21 +117,6 @@ public final class WatchdogExtension
             watchdog.get().timedOut(interrupt.getThreadToInterrupt());
             System.err.println(WatchdogThread.allThreads());
         }
-    }
-
-    private static void awaitCore(ExtensionContext context)
-            throws IOException, InterruptedException {
-        var limit = System.getenv(LOAD);
-        if (limit != null && isOutermost(context)) {
-            RunQueue.ofThisMachine().awaitLimitIn(Path.of(limit));
-        }
-    }
-
-    /** A nested class, or one that a test has compiled and launched, would delay what has begun. */
-    private static boolean isOutermost(ExtensionContext context) {
-        return context.getEnclosingTestClasses().isEmpty()
-                && context.getRequiredTestClass().getClassLoader()
-                        == WatchdogExtension.class.getClassLoader();
     }
 
     private static <T extends @Nullable Object> T watched(

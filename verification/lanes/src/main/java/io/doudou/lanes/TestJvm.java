@@ -1,0 +1,30 @@
+package io.doudou.lanes;
+
+import org.junit.platform.engine.discovery.DiscoverySelectors;
+import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
+import org.junit.platform.launcher.core.LauncherFactory;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+
+/** The main class of a {@link Job}. Its arguments are the lane, the file of results and classes. */
+final class TestJvm {
+
+    private TestJvm() {}
+
+    public static void main(String[] arguments) throws IOException {
+        var classes = Stream.of(arguments).skip(2).map(DiscoverySelectors::selectClass).toList();
+        var request =
+                LauncherDiscoveryRequestBuilder.request()
+                        .selectors(classes)
+                        .filters(Lane.named(arguments[0]).filter());
+        try (var results = new PrintStream(arguments[1], StandardCharsets.UTF_8)) {
+            LauncherFactory.create()
+                    .execute(request.build(), new ResultWriter(results, System.out));
+        }
+        // Tests may have left threads that are no daemons.
+        System.exit(0);
+    }
+}

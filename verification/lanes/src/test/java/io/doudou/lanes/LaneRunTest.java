@@ -1,0 +1,162 @@
+package io.doudou.lanes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+import javax.tools.ToolProvider;
+
+/** Runs lanes in a small tree, with real JVMs. */
+class LaneRunTest {
+
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+    @TempDir private Path root;
+
+    @BeforeEach
+    void createTree() throws IOException {
+        write(
+                "pom.xml",
+                "<project><properties><doudou.test.jvm>-XX:TieredStopAtLevel=1"
+                        + " -Droot=1</doudou.test.jvm></properties></project>");
+        write(".mvn/maven.config", "--batch-mode\n-Dconfig=2\n");
+        write("dev/test.d/times.tsv", "# none\n");
+        Files.createDirectory(root.resolve("target"));
+    }
+
+    @Test
+    void aTestHasTheSettingsOfItsPomAndItsTimeIsRecorded() throws Exception {
+        module(
+                "a",
+                """
+                @Test void settings() {
+                    var all = System.getProperty("root") + System.getProperty("config") + System.getProperty("line");
+                    Assertions.assertEquals("12345", all + System.getProperty("own") + System.getenv("OWN"));
+                    Assertions.assertTrue(getClass().desiredAssertionStatus());
+                    Assertions.assertTrue(new java.io.File("src").isDirectory());
+                    System.out.println("NOT RUN a part");
+                }
+                @Nested class Inner { @RepeatedTest(2) void twice() {} }
+                """);
+        write(
+                "a/pom.xml",
+                """
+                <project><properties><argLine>-Dline=3</argLine></properties>
+                <systemPropertyVariables><own>4</own></systemPropertyVariables>
+                <environmentVariables><OWN>5</OWN></environmentVariables></project>
+                """);
+
+        assertThat(passes(Lane.DEFAULT, "a")).as(output()).isTrue();
+        assertThat(output()).contains("NOT RUN a part", "3 passed, 0 failed, 0 skipped");
+        assertThat(root.resolve("target/times-default.tsv"))
+                .content()
+                .matches("default\ta\tSomeTest\t[\\d.]+\t[\\d.]+\t3\\s+");
+    }
+
+    @Test
+    void neitherAFailureNorADeadJvmHidesAnotherModule() throws Exception {
+        module("dies", "@Test void dies() { Runtime.getRuntime().halt(0); }");
+        module(
+                "fails",
+                "@Test void fails() { throw new Error(\"two\\nlines\"); } @Test void passes() {}");
+        module(
+                "setup",
+                "@BeforeAll static void start() { throw new Error(); } @Test void passes() {}");
+        module("passes", "@Test void passes() {}");
+
+        assertThat(passes(Lane.DEFAULT, "dies", "fails", "setup", "passes")).isFalse();
+        assertThat(output())
+                .contains(
+                        "FAILED the JVM of dies has ended with status 0; classes without a result:"
+                                + " [SomeTest]")
+                .contains("FAILED SomeTest.fails(): java.lang.Error: two lines")
+                .contains("passes: 1 passed", "2 passed, 3 failed, 0 skipped");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aSkippedTestFailsTheLane() throws Exception {
+        module("a", "@Test @Disabled void off() {} @Test void aborts() { Assumptions.abort(); }");
+
+        assertThat(passes(Lane.DEFAULT, "a")).isFalse();
+        assertThat(output()).contains("SomeTest skips a test", "0 passed, 0 failed, 2 skipped");
+    }
+
+    @Test
+    void onlyAModuleWithTestsOfTheLaneGetsAJvm() throws Exception {
+        module(
+                "a",
+                "@Test @Tag(\"system\") void real() {} @Test @Tag(\"system\") @Tag(\"long\") void"
+                        + " slow() {}");
+        module("b", "@Test void plain() {}");
+
+        assertThat(passes(Lane.SYSTEMS, "a", "b")).isTrue();
+        assertThat(output()).contains("[1/1] a: 1 passed");
+        assertThat(passes(Lane.TIMING, "a", "b")).isFalse();
+        assertThat(output()).contains("This lane has no tests in these modules.");
+    }
+
+    @Test
+    void theLongestJobComesFirstAndIsDividedWithoutLosingAClass() throws Exception {
+        write(
+                "times.tsv",
+                "default\tb\tB1\t200\t1\t1\ndefault\tb\tB2\t150\t1\t1\ndefault\ta\tA\t30\t1\t1\n");
+        var a = new Job(new BuiltModule(root, "a"), Lane.DEFAULT, 0, List.of("A"));
+        var b = new Job(new BuiltModule(root, "b"), Lane.DEFAULT, 0, List.of("B1", "B2", "New"));
+
+        assertThat(new RecordedTimes(root.resolve("times.tsv")).arrange(List.of(a, b), 2))
+                .map(Job::classes)
+                .containsExactly(List.of("B1"), List.of("B2", "New"), List.of("A"));
+    }
+
+    private boolean passes(Lane lane, String... modules) throws IOException, InterruptedException {
+        return new LaneRun(root, List.of(lane), new PrintStream(output, true, UTF_8))
+                .passes(List.of(modules));
+    }
+
+    private String output() {
+        return output.toString(UTF_8);
+    }
+
+    private void module(String name, String members) throws IOException {
+        var classPath = System.getProperty("java.class.path");
+        write(name + "/pom.xml", "<project/>");
+        write(name + "/target/test-classpath.txt", classPath);
+        var source =
+                write(
+                        name + "/src/test/java/SomeTest.java",
+                        "import org.junit.jupiter.api.*; class SomeTest {" + members + "}");
+        var classes = root.resolve(name + "/target/test-classes").toString();
+        assertThat(
+                        ToolProvider.getSystemJavaCompiler()
+                                .run(
+                                        null,
+                                        null,
+                                        null,
+                                        "-proc:none",
+                                        "-cp",
+                                        classPath,
+                                        "-d",
+                                        classes,
+                                        source.toString()))
+                .isZero();
+    }
+
+    private Path write(String file, String text) throws IOException {
+        Files.createDirectories(root.resolve(file).getParent());
+        return Files.writeString(root.resolve(file), text);
+    }
+}

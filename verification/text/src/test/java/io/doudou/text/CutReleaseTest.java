@@ -1,0 +1,109 @@
+package io.doudou.text;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** {@code dev/cut-release} and {@code .ci/run}, with lanes that only note that they have run. */
+class CutReleaseTest {
+
+    private static final String LONG = "test --built long";
+
+    @TempDir private Path home;
+
+    private ScriptFolder folder;
+
+    @BeforeEach
+    void createRepository() throws Exception {
+        folder = new ScriptFolder(home);
+        folder.write(".gitconfig", "[user]\nname = Test\nemail = test@example.org\n");
+        for (var script : List.of("dev/cut-release", "dev/version", "dev/test.d/lanes.sh", ".ci/run")) {
+            folder.write("tree/" + script, SourceTree.read(script));
+        }
+        var lane = "#!/bin/sh\nline=\"${0##*/} $*\"; echo \"$line\" >>../ran; ! grep -qxF \"$line\" ../fails\n";
+        for (var script : List.of("test", "tools", "site", "soak", "package")) {
+            folder.write("tree/dev/" + script, lane);
+        }
+        folder.write("shared/released/check.sh", lane);
+        folder.write("tree/dev/jdk", "#!/bin/sh\necho /jdk\n");
+        folder.write("bin/mvn", "#!/bin/sh\necho 'netty 1 -> 2' >\"${4#*=}\"\n");
+        folder.write("tree/pom.xml", "<project>\n  <version>7.1.0-SNAPSHOT</version>\n");
+        folder.write("tree/CHANGELOG.md", "## 7.1.0 (not released)\n");
+        folder.write("fails", "");
+        folder.output("cd tree && git init -q && git add . && git commit -q -m first");
+    }
+
+    @Test
+    void aReleaseFollowsEveryLaneAndListsOutdatedLibraries() throws Exception {
+        var result = run("dev/cut-release --sign");
+
+        assertThat(result.code()).as(result.output()).isZero();
+        assertThat(result.output()).contains("netty 1 -> 2");
+        assertThat(ran())
+                .contains("test ", "test --built thorough", "test --built systems", "check.sh .", "site ")
+                .contains(LONG, "test --built timing", "soak --only nodes,redis,nats,consul")
+                .endsWith("soak --only database", "soak --only once", "test text", "package --sign");
+        assertThat(folder.output("tree/dev/version")).isEqualTo("7.1.0");
+    }
+
+    @Test
+    void aFailedLaneStopsTheReleaseAndOnlyItRunsAgain() throws Exception {
+        folder.write("fails", LONG + "\n");
+        var failed = run("dev/cut-release");
+
+        assertThat(failed.code()).isOne();
+        assertThat(failed.output()).contains("FAILED: dev/test long", "Nothing was released");
+        assertThat(ran()).endsWith("soak --only once");
+        assertThat(folder.output("tree/dev/version")).contains("-alpha-");
+
+        folder.write("fails", "");
+        assertThat(run("dev/cut-release").code()).isZero();
+        assertThat(ran()).containsExactly("test build", "tools ", LONG, "test text", "package ");
+    }
+
+    @Test
+    void aRunOfCiCountsButOnlyForItsTree() throws Exception {
+        assertThat(run(".ci/run").code()).isZero();
+        assertThat(run("dev/cut-release --check").code()).isZero();
+        assertThat(ran()).contains(LONG).doesNotContain("test --built systems", "package ");
+
+        folder.output("cd tree && touch New.java && git add . && git commit -q -m next");
+        run("dev/cut-release --check");
+        assertThat(ran()).contains(LONG, "test --built systems");
+    }
+
+    @Test
+    void ciRunsEveryLaneAgainAndAFailureWithdrawsAnEarlierPass() throws Exception {
+        run(".ci/run");
+        folder.write("fails", "site \n");
+        assertThat(run(".ci/run").code()).isOne();
+
+        assertThat(run("dev/cut-release").output()).contains("FAILED: dev/site");
+    }
+
+    @Test
+    void changesThatAreNotCommittedPassNoLane() throws Exception {
+        folder.write("tree/New.java", "");
+        assertThat(run(".ci/run").code()).isZero();
+        assertThat(run("dev/cut-release").output()).contains("commit your changes first");
+
+        Files.delete(home.resolve("tree/New.java"));
+        run("dev/cut-release --check");
+        assertThat(ran()).contains("test --built systems");
+    }
+
+    private ScriptFolder.Result run(String command) throws Exception {
+        folder.write("ran", "");
+        return folder.run("PATH=$HOME/bin:$PATH tree/" + command);
+    }
+
+    private List<String> ran() throws Exception {
+        return Files.readAllLines(home.resolve("ran"));
+    }
+}
