@@ -91,6 +91,7 @@ public abstract class LogLibraryContract {
         command.add(System.getProperty("java.class.path"));
         command.add(program().getName());
         command.addAll(List.of("--host=127.0.0.1", "--port=0", "--manage-enable"));
+        command.add("--manage-trust-loopback");
         command.addAll(List.of(settings));
         var builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("GDD_"));
