@@ -16,11 +16,11 @@
   <artifactId>example-folder</artifactId>
   <name>Example: folder</name>
 
-  <!-- region: dependencies -->
   <properties>
     <doudou.defaults>0.4.1</doudou.defaults>
   </properties>
 
+  <!-- region: dependencies -->
   <dependencies>
     <dependency>
       <groupId>io.doudou</groupId>

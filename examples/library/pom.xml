@@ -17,6 +17,10 @@
   <packaging>pom</packaging>
   <name>Example: library</name>
 
+  <properties>
+    <doudou.defaults>0.4.1</doudou.defaults>
+  </properties>
+
   <modules>
     <module>contracts</module>
     <module>catalog</module>

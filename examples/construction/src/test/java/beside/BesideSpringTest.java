@@ -11,6 +11,7 @@ import construction.GreetingServiceRoutes;
 import io.doudou.app.Application;
 import io.doudou.call.CallScope;
 import io.doudou.call.TraceParent;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.option.Settings;
 import io.doudou.testkit.RequiredTool;
 import io.micrometer.core.instrument.Timer;
@@ -170,8 +171,12 @@ class BesideSpringTest {
     }
 
     private static String get(Application app, String path) {
-        try (var body = URI.create(app.address() + path).toURL().openStream()) {
-            return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+        try {
+            var connection = URI.create(app.address() + path).toURL().openConnection();
+            connection.setRequestProperty(ConsoleToken.HEADER, ConsoleToken.ofUser());
+            try (var body = connection.getInputStream()) {
+                return new String(body.readAllBytes(), StandardCharsets.UTF_8);
+            }
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }

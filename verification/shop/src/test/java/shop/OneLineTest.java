@@ -37,6 +37,7 @@ import java.util.concurrent.TimeUnit;
  * for the four processes, three services and a customer.
  */
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
+@Tag("thorough")
 class OneLineTest {
 
     /** The example's settings, adapted for services in separate processes. */

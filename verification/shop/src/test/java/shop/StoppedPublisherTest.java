@@ -30,12 +30,15 @@ class StoppedPublisherTest {
 
     @Test
     void theNextPublisherJoinsThatAttemptSoThatTheKeyKeepsItsOrder() {
+        // Three receivers stand in for three nodes, which only earlier defaults allow.
         try (var app =
                 Application.from(
                         "--host",
                         "127.0.0.1",
                         "--port",
                         "0",
+                        "--defaults",
+                        "0.3.0",
                         "--broker",
                         "http",
                         "--registry",

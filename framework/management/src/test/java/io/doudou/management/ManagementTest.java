@@ -59,7 +59,8 @@ class ManagementTest {
     void withRaisedDefaultsLoopbackIsTrustedOnlyByChoice() throws Exception {
         var raised = Shop.managed().with(ProjectDefaults.SETTING, "0.3.0");
 
-        assertThat(statusOfTraces(Shop.managed())).isEqualTo(200);
+        assertThat(statusOfTraces(Shop.managed().with(ProjectDefaults.SETTING, "0.2.0")))
+                .isEqualTo(200);
         assertThat(statusOfTraces(raised)).isEqualTo(403);
         assertThat(statusOfTraces(raised.with(ManagementOptions.TRUST_LOOPBACK, true)))
                 .isEqualTo(200);

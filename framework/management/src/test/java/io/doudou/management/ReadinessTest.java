@@ -5,6 +5,7 @@ import static io.doudou.testkit.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.gossip.GossipOptions;
 import io.doudou.gossip.discovery.GossipRegistry;
 import io.doudou.health.Check;
@@ -63,7 +64,8 @@ class ReadinessTest {
         var node = node().start();
         awaitMark(seed, "none");
 
-        assertThat(send(node, DRAIN).body()).contains("\"state\":\"draining\"");
+        assertThat(send(node, DRAIN, ConsoleToken.HEADER, ConsoleToken.ofUser()).body())
+                .contains("\"state\":\"draining\"");
         awaitMark(seed, "false");
         assertThat(send(node, READY).statusCode()).isEqualTo(503);
         assertThat(send(node, "GET /health").body()).contains("an operator has drained it");
@@ -71,7 +73,8 @@ class ReadinessTest {
                 .contains("\"message\":\"draining\"");
         assertThat(send(node, "GET /cart").statusCode()).isEqualTo(204);
 
-        assertThat(send(node, UNDRAIN).body()).isEqualTo("{\"state\":\"ready\"}");
+        assertThat(send(node, UNDRAIN, ConsoleToken.HEADER, ConsoleToken.ofUser()).body())
+                .isEqualTo("{\"state\":\"ready\"}");
         awaitMark(seed, "none");
         assertThat(send(node, READY).statusCode()).isEqualTo(200);
     }

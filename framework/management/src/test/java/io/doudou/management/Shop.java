@@ -3,6 +3,7 @@ package io.doudou.management;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.app.Application;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.fault.Fault;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
@@ -74,6 +75,7 @@ final class Shop implements AutoCloseable {
 
     HttpResponse<String> put(String path) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create(address() + path));
+        request.header(ConsoleToken.HEADER, ConsoleToken.ofUser());
         return client.send(request.PUT(BodyPublishers.noBody()).build(), BodyHandlers.ofString());
     }
 

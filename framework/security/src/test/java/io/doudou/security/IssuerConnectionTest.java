@@ -93,6 +93,7 @@ class IssuerConnectionTest {
         var tls = new HashMap<String, String>();
         tls.put("GDD_LOGIN_KEY_SET", keysOverTls(certificate));
         tls.put("GDD_CLIENT_TRUST", "" + certificate.certificate());
+        tls.put("GDD_DEFAULTS", "0.2.0");
         assertThat(who(proxied("", tls))).as("earlier defaults").contains("issuer.unreachable");
 
         tls.put("GDD_DEFAULTS", "0.3.0");

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.app.Application;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.http.FieldList;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
@@ -43,7 +44,7 @@ class ConsoleToolsTest {
                                     "looking at " + request.path() + "\ncause: forged");
                     return next.handle(request);
                 });
-        agent = Agent.of(application.start());
+        agent = Agent.of(application.start()).with(ConsoleToken.HEADER, ConsoleToken.ofUser());
         requestId =
                 agent.attempt("getPart", "{'id':500}")
                         .headers()

@@ -32,6 +32,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** {@code doudou svc can-deploy} with real projects, running nodes and git. */
+@Tag("thorough")
 class CanDeployTest {
     @TempDir private static Path folder;
     @AutoClose private static ShopVersions shop;

@@ -7,6 +7,7 @@ import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.process.Processes;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,6 +26,7 @@ import java.util.stream.Stream;
 
 /** The script {@code ./doudou} of a fresh checkout, with a Maven that only prints that it ran. */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("thorough")
 class CheckoutTest {
 
     static final Path SOURCE = Path.of("../..").toAbsolutePath().normalize();

@@ -8,6 +8,7 @@ import io.doudou.app.Application;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
 import io.doudou.broker.SubscriptionOptions;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.cli.run.NodeAddresses;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Unreachable;
@@ -258,6 +259,7 @@ class EventsTest {
     private HttpResponse<String> send(String method, String path, String... headers)
             throws Exception {
         var request = HttpRequest.newBuilder(URI.create(shop.address() + path));
+        request.header(ConsoleToken.HEADER, ConsoleToken.ofUser());
         if (headers.length > 0) {
             request.headers(headers);
         }

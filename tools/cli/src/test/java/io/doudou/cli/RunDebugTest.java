@@ -39,6 +39,7 @@ import java.util.spi.ToolProvider;
  * transaction for the receiver of an event, while a job holds a lease.
  */
 @Timeout(900)
+@Tag("thorough")
 class RunDebugTest {
 
     private static final String SHOP = "shop.service.Main";

@@ -4,6 +4,7 @@ import static io.doudou.cli.WatchedProject.ok;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 
 /** {@code doudou run Hello.java}: one file is a service, without a project. */
 @Timeout(120)
+@Tag("thorough")
 class RunFileTest {
 
     private static final String GREETING = "/greeting?name=Ada";

@@ -9,6 +9,7 @@ import io.doudou.cli.project.FileTree;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +24,7 @@ import java.util.Map;
 
 /** {@code doudou run} in a folder with two projects of {@code svc init}; one calls the other. */
 @Timeout(900)
+@Tag("thorough")
 class RunFolderTest {
 
     private static final String USERS = "user-service";

@@ -30,6 +30,7 @@ import java.util.concurrent.FutureTask;
 
 /** {@code svc run -w} on a real project. */
 @Timeout(120)
+@Tag("thorough")
 class RunWatchTest {
 
     private static final String USER = "/user?id=1";

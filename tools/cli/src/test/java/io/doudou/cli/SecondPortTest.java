@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import java.nio.file.StandardCopyOption;
 
 /** Saves of a program that starts a server of its own. */
 @Timeout(600)
+@Tag("thorough")
 class SecondPortTest {
 
     /** All versions in one process want the same port. */

@@ -12,10 +12,13 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Publisher;
 import io.doudou.broker.StoredMessages;
 import io.doudou.broker.SubscriptionOptions;
+import io.doudou.broker.SubscriptionPlan;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.binary.Encodings;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Problems;
+import io.doudou.option.Settings;
+import io.doudou.release.ProjectDefaults;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -29,6 +32,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
@@ -91,7 +96,8 @@ class TwoEventVersionsTest {
 
     @Test
     void anUnknownProducerGetsDefaultsAndMayLeaveOutZeros() throws Exception {
-        assertThat(read("GROWN", WITHOUT_CENTS)).isEqualTo("Grown[count=1, cents=0, id=7]");
+        assertThat(readWithEarlierDefaults("GROWN", WITHOUT_CENTS))
+                .isEqualTo("Grown[count=1, cents=0, id=7]");
     }
 
     @Test
@@ -105,8 +111,9 @@ class TwoEventVersionsTest {
         var json = Message.of(published("json").header(), WITHOUT_CENTS.body());
         var binary = Message.of(published("protobuf").header(), protobuf("0802").body());
 
-        assertThat(read("FIRST", json)).isEqualTo("First[id=7, cents=0]");
-        assertThat(read("GROWN", binary)).isEqualTo("Grown[count=2, cents=0, id=0]");
+        assertThat(readWithEarlierDefaults("FIRST", json)).isEqualTo("First[id=7, cents=0]");
+        assertThat(readWithEarlierDefaults("GROWN", binary))
+                .isEqualTo("Grown[count=2, cents=0, id=0]");
     }
 
     @Test
@@ -116,8 +123,9 @@ class TwoEventVersionsTest {
 
     @Test
     void anUnknownNumberIsTheFallbackConstant() throws Exception {
-        assertThat(read("STRICTER", protobuf("1809"))).contains("size=OTHER");
-        assertThat(read("STRICTER", Message.of("{\"size\":9}"))).contains("size=OTHER");
+        assertThat(readWithEarlierDefaults("STRICTER", protobuf("1809"))).contains("size=OTHER");
+        assertThat(readWithEarlierDefaults("STRICTER", Message.of("{\"size\":9}")))
+                .contains("size=OTHER");
     }
 
     @Test
@@ -190,6 +198,15 @@ class TwoEventVersionsTest {
     }
 
     private static String read(String version, Message event) throws Exception {
+        return read(version, event, Settings.none());
+    }
+
+    /** These take a missing value of an unknown sender for zero. */
+    private static String readWithEarlierDefaults(String version, Message event) throws Exception {
+        return read(version, event, Settings.none().with(ProjectDefaults.SETTING, "0.3.0"));
+    }
+
+    private static String read(String version, Message event, Settings settings) throws Exception {
         var shapes = compiled.shapes("shop.Events");
         var read = new ArrayList<>();
         var listeners =
@@ -199,7 +216,10 @@ class TwoEventVersionsTest {
                                 compiled.codec("shop.Events", version),
                                 () -> shapes,
                                 read::add);
-        listeners.list().getFirst().receiver().receive(new Delivery(version, event, 1));
+        SubscriptionPlan.of(List.of(listeners), Optional.empty(), () -> {}, true, settings)
+                .getFirst()
+                .receiver()
+                .receive(new Delivery(version, event, 1));
         return read.getFirst().toString();
     }
 }

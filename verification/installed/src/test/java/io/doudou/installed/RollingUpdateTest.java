@@ -47,6 +47,7 @@ class RollingUpdateTest {
     private final String database = postgres.newDatabase();
     private final Path password = folder.resolve("password");
     private final List<LibraryNode> nodes = new ArrayList<>();
+    private List<String> defaults = List.of();
 
     @BeforeAll
     @Timeout(value = 20, unit = TimeUnit.MINUTES)
@@ -93,8 +94,10 @@ class RollingUpdateTest {
     }
 
     private void beginWith(String commit) throws Exception {
-        updateRollBackAndRotate(
-                PackedLibrary.of(commit, ReleaseZip.of(commit), folder.resolve(commit)));
+        var zip = ReleaseZip.of(commit);
+        // As the manual says, a team raises the defaults after the update.
+        defaults = List.of("GDD_DEFAULTS=" + zip.version());
+        updateRollBackAndRotate(PackedLibrary.of(commit, zip, folder.resolve(commit)));
     }
 
     private void updateRollBackAndRotate(PackedLibrary old) throws Exception {
@@ -149,6 +152,9 @@ class RollingUpdateTest {
 
     private void start(PackedLibrary version, List<String> secrets) throws Exception {
         var settings = new ArrayList<>(secrets);
+        if (version.release() == next.release()) {
+            settings.addAll(defaults);
+        }
         settings.addAll(
                 List.of(
                         "GDD_DB_URL=" + database.replace("?user=postgres", ""),

@@ -23,10 +23,14 @@ class CutReleaseTest {
     void createRepository() throws Exception {
         folder = new ScriptFolder(home);
         folder.write(".gitconfig", "[user]\nname = Test\nemail = test@example.org\n");
-        for (var script : List.of("dev/cut-release", "dev/version", "dev/test.d/lanes.sh", ".ci/run")) {
+        for (var script :
+                List.of("dev/cut-release", "dev/version", "dev/test.d/lanes.sh", ".ci/run")) {
             folder.write("tree/" + script, SourceTree.read(script));
         }
-        var lane = "#!/bin/sh\nline=\"${0##*/} $*\"; echo \"$line\" >>../ran; ! grep -qxF \"$line\" ../fails\n";
+        var lane =
+                "#!/bin/sh\n"
+                        + "line=\"${0##*/} $*\"; echo \"$line\" >>../ran; ! grep -qxF \"$line\""
+                        + " ../fails\n";
         for (var script : List.of("test", "tools", "site", "soak", "package")) {
             folder.write("tree/dev/" + script, lane);
         }
@@ -46,9 +50,15 @@ class CutReleaseTest {
         assertThat(result.code()).as(result.output()).isZero();
         assertThat(result.output()).contains("netty 1 -> 2");
         assertThat(ran())
-                .contains("test ", "test --built thorough", "test --built systems", "check.sh .", "site ")
+                .contains(
+                        "test ",
+                        "test --built thorough",
+                        "test --built systems",
+                        "check.sh .",
+                        "site ")
                 .contains(LONG, "test --built timing", "soak --only nodes,redis,nats,consul")
-                .endsWith("soak --only database", "soak --only once", "test text", "package --sign");
+                .endsWith(
+                        "soak --only database", "soak --only once", "test text", "package --sign");
         assertThat(folder.output("tree/dev/version")).isEqualTo("7.1.0");
     }
 

@@ -8,6 +8,7 @@ import io.doudou.plugin.Plugin;
 import io.doudou.testkit.process.Processes;
 import io.doudou.text.SourceTree;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.engine.TestExecutionResult;
@@ -32,6 +33,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 
 /** Checks that a generated plugin compiles, is discovered, and fails all its contract tests. */
+@Tag("thorough")
 class NewPluginTest {
 
     private static final String USAGE = "dev/new-plugin NAME";

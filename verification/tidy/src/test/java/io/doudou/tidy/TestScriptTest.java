@@ -69,7 +69,7 @@ class TestScriptTest {
                         "[default, framework/core, plugins/redis, plugins/nats, release/bom,"
                                 + " examples, examples/shop]");
         assertThat(lane.status()).isZero();
-        assertThat(folder.resolve("arguments")).content().doesNotContain("-pl");
+        assertThat(folder.resolve("arguments")).content().doesNotContain(" -pl ");
     }
 
     @Test

@@ -37,8 +37,10 @@ class TraceStartTest {
 
     @Test
     void withEarlierDefaultsOnlyASettingStartsTraces() throws IOException {
-        assertThat(sent(List.of("r"), Map.of())).containsExactly("");
-        assertThat(sent(List.of("r"), Map.of(), "--client-trace-start=on").getFirst())
+        assertThat(sent(List.of("r"), Map.of(), "--defaults=0.2.0")).containsExactly("");
+        assertThat(
+                        sent(List.of("r"), Map.of(), "--defaults=0.2.0", "--client-trace-start=on")
+                                .getFirst())
                 .endsWith("-01");
     }
 

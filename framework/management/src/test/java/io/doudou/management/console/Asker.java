@@ -1,6 +1,7 @@
 package io.doudou.management.console;
 
 import io.doudou.call.Caller;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.codec.tree.Json;
 import io.doudou.figure.Figure;
 import io.doudou.http.Body;
@@ -51,7 +52,14 @@ final class Asker implements Surface.Mounted, Roster {
                                 .filter(each -> each.path().equals("/go-doudou/api/" + path))
                                 .findFirst()
                                 .orElseThrow();
-        var headers = FieldList.of("Host", "localhost", "Authorization", Nodes.BASIC);
+        var headers =
+                FieldList.of(
+                        "Host",
+                        "localhost",
+                        "Authorization",
+                        Nodes.BASIC,
+                        ConsoleToken.HEADER,
+                        ConsoleToken.ofUser());
         var request =
                 new Request(
                         route.method(),

@@ -61,13 +61,18 @@ class ConsoleAccessTest {
 
     @BeforeAll
     static void start() {
-        open = NODES.alone("GDD_CORS_ORIGINS=*", "GDD_HTTP_TRUSTED_PROXIES=127.0.0.1");
-        open.subscribe(
+        open = failing("GDD_CORS_ORIGINS=*");
+        closed = NODES.alone(PASSWORD).serve(service("shop")).start();
+    }
+
+    /** A node without a login, whose receiver and health check fail with users' data. */
+    private static Application failing(String setting) {
+        var node = NODES.alone(setting, "GDD_HTTP_TRUSTED_PROXIES=127.0.0.1");
+        node.subscribe(
                 "orders",
                 _ -> receive(),
                 SubscriptionOptions.queue("billing").outage(Duration.ofHours(1)));
-        open.serve(service("shop")).check(Check.ping("db", ConsoleAccessTest::fail)).start();
-        closed = NODES.alone(PASSWORD).serve(service("shop")).start();
+        return node.serve(service("shop")).check(Check.ping("db", ConsoleAccessTest::fail)).start();
     }
 
     private static void fail() {
@@ -160,7 +165,7 @@ class ConsoleAccessTest {
 
     @Test
     void scriptsOfAnOlderProjectNeedNoToken() throws Exception {
-        var older = NODES.alone().serve(service("shop")).start();
+        var older = NODES.alone("GDD_DEFAULTS=0.2.0").serve(service("shop")).start();
 
         for (var line : PRIVATE) {
             assertThat(send(older, line).status()).as(line).isIn(200, 404);
@@ -211,10 +216,11 @@ class ConsoleAccessTest {
 
     @Test
     void theEarlierPagesKeepTheirErrorTextsForAll() throws Exception {
-        open.broker().publish("orders", Message.of("tea"));
+        var older = failing("GDD_DEFAULTS=0.2.0");
+        older.broker().publish("orders", Message.of("tea"));
         for (var page : List.of("GET /go-doudou/queues", "GET /health")) {
-            eventually(() -> send(open, page).json().compact().contains("bob@"));
-            assertThat(send(open, page, "X-Forwarded-For: 203.0.113.9").json().compact())
+            eventually(() -> send(older, page).json().compact().contains("bob@"));
+            assertThat(send(older, page, "X-Forwarded-For: 203.0.113.9").json().compact())
                     .contains("bob@");
         }
     }

@@ -9,6 +9,7 @@ import static io.doudou.testkit.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.codec.tree.Json;
 
 import org.junit.jupiter.api.AutoClose;
@@ -45,6 +46,7 @@ class SingleNodeTest {
     }
 
     private static Json api(Application node, String path) throws IOException {
-        return send(node, "GET /go-doudou/api/" + path).json();
+        var token = ConsoleToken.HEADER + ": " + ConsoleToken.ofUser();
+        return send(node, "GET /go-doudou/api/" + path, token).json();
     }
 }
