@@ -1,3 +1,4 @@
+// DEFAULTS 0.4.1
 import io.doudou.app.Application;
 import io.doudou.service.Service;
 

@@ -13,6 +13,7 @@
   <!-- region: versions -->
   <properties>
     <doudou.version>0.4.1-SNAPSHOT</doudou.version>
+    <doudou.defaults>0.4.1</doudou.defaults>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>
@@ -55,6 +56,10 @@
         <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
+          <compilerArgs>
+            <arg>-Adoudou.defaults=${doudou.defaults}</arg>
+            <arg>-Adoudou.serviceVersion=${project.version}</arg>
+          </compilerArgs>
           <annotationProcessorPaths>
             <path>
               <groupId>io.doudou</groupId>

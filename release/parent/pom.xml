@@ -24,8 +24,9 @@
 
   <properties>
     <doudou.version>0.4.1-SNAPSHOT</doudou.version>
-    <!-- The release whose defaults the project has. "doudou svc init" sets it, and "doudou upgrade" raises it. -->
-    <doudou.defaults>0.1.0</doudou.defaults>
+    <!-- The release whose defaults the project has. "doudou svc init" sets it, and "doudou upgrade" raises it.
+         A project that keeps this value has the rules of 0.1.0, and is told so when it starts. -->
+    <doudou.defaults>0.1.0-unnamed</doudou.defaults>
     <!-- The class with the main method. A module without one is a library. -->
     <doudou.main />
     <maven.compiler.release>25</maven.compiler.release>

@@ -9,10 +9,22 @@ import io.doudou.option.Settings;
 
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
 class TimeTest {
+
+    @Test
+    void theCompilerGetsTheDefaultsOfThePom() throws IOException {
+        var recorded =
+                Path.of("target/classes/META-INF/doudou/defaults/types/ownparent.TimeService");
+
+        assertThat(Path.of("pom.xml"))
+                .content()
+                .contains("<doudou.defaults>" + Files.readString(recorded).strip() + "<");
+    }
 
     @Test
     void aProjectWithoutOurParentHasRoutesClientAndConstraints() {

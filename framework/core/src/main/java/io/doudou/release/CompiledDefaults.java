@@ -34,10 +34,23 @@ public final class CompiledDefaults {
     public static final String TYPES = FOLDER + "types/";
 
     /**
+     * The record of a build that names no defaults, and the property's value in {@code
+     * doudou-parent}. Earlier releases read it as 0.1.0.
+     */
+    public static final String UNNAMED = "0.1.0-unnamed";
+
+    /**
      * Builds on the way to 0.3.0 wrote no such resources, and applied that release's rules to every
      * running program. Only they wrote contracts without them.
      */
     private static final ReleaseNumber UNRECORDED = new ReleaseNumber(0, 3, 0);
+
+    /**
+     * The defaults of a program.
+     *
+     * @param isUnnamed whether it has the first ones only because its build names none
+     */
+    record Found(ReleaseNumber release, boolean isUnnamed) {}
 
     private final ClassLoader loader;
     private final String command;
@@ -51,7 +64,7 @@ public final class CompiledDefaults {
     }
 
     /** Every start runs this search, so it uses no streams and no lambdas. */
-    ReleaseNumber find() {
+    Found find() {
         try {
             var manifest = startedManifest();
             var mainClass = startedClass(manifest);
@@ -60,15 +73,20 @@ public final class CompiledDefaults {
                 return started.get();
             }
             if (isProgram(mainClass)) {
-                return unrecorded(manifest);
+                var release = unrecorded(manifest);
+                return new Found(release, release.equals(ReleaseNumber.FIRST));
             }
             // A test runner, a launcher or doudou run has started the program.
             var programs = allIn(PROGRAMS);
             if (!programs.isEmpty()) {
                 return programs.getFirst();
             }
-            var types = allIn(TYPES);
-            return types.isEmpty() ? unrecorded(manifest) : Collections.min(types);
+            var types = new ArrayList<ReleaseNumber>();
+            for (var each : allIn(TYPES)) {
+                types.add(each.release());
+            }
+            return new Found(
+                    types.isEmpty() ? unrecorded(manifest) : Collections.min(types), false);
         } catch (IOException unreadable) {
             throw new UncheckedIOException("cannot read the program's " + FOLDER, unreadable);
         }
@@ -105,8 +123,8 @@ public final class CompiledDefaults {
         }
     }
 
-    private List<ReleaseNumber> allIn(String folder) throws IOException {
-        var all = new ArrayList<ReleaseNumber>();
+    private List<Found> allIn(String folder) throws IOException {
+        var all = new ArrayList<Found>();
         for (var name : new ResourceFolder(folder).names(loader)) {
             var defaults = recorded(folder, name);
             if (defaults.isPresent()) {
@@ -117,14 +135,16 @@ public final class CompiledDefaults {
     }
 
     /** Some builds delete the class of a removed type, but not its resources. */
-    private Optional<ReleaseNumber> recorded(String folder, String type) throws IOException {
+    private Optional<Found> recorded(String folder, String type) throws IOException {
         if (loader.getResource(type.replace('.', '/') + ".class") == null) {
             return Optional.empty();
         }
         try (var in = UnsharedResource.open(loader, folder + type)) {
-            return in == null
+            var text = in == null ? "" : new String(in.readAllBytes(), UTF_8).strip();
+            var release = ReleaseNumber.of(text);
+            return release.isEmpty()
                     ? Optional.empty()
-                    : ReleaseNumber.of(new String(in.readAllBytes(), UTF_8).strip());
+                    : Optional.of(new Found(release.get(), text.equals(UNNAMED)));
         }
     }
 

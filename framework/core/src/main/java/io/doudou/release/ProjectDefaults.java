@@ -3,9 +3,14 @@ package io.doudou.release;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 
+import java.nio.file.Path;
 import java.util.Objects;
 
-/** The release whose defaults the running program has. */
+/**
+ * The release whose defaults the running program has. Every rule asks here, and the first of these
+ * decides: the settings that are passed, those of the process, the program's classes. So code that
+ * gets no settings, such as {@code Database.at}, has the same rules as the rest of its process.
+ */
 public final class ProjectDefaults {
 
     /**
@@ -22,7 +27,8 @@ public final class ProjectDefaults {
 
     /** The defaults of the program with these settings. */
     public static ReleaseNumber of(Settings settings) {
-        var chosen = ReleaseNumber.of(settings.get(SETTING).strip());
+        var text = settings.has(SETTING) ? settings.get(SETTING) : ofProcess();
+        var chosen = ReleaseNumber.of(text.strip());
         return chosen.isPresent() ? chosen.get() : compiled();
     }
 
@@ -31,7 +37,25 @@ public final class ProjectDefaults {
      * the thread that has the program's class loader.
      */
     public static Settings addTo(Settings settings) {
-        return settings.has(SETTING) ? settings : settings.with(SETTING, compiled().toString());
+        return settings.has(SETTING) ? settings : settings.with(SETTING, of(settings).toString());
+    }
+
+    /** The setting in the command line, the environment or the files of this process. */
+    private static String ofProcess() {
+        try {
+            return read(command().split(" "));
+        } catch (IllegalArgumentException otherFlag) {
+            // A program that passes no arguments to Doudou may have its own --defaults.
+            return read(new String[0]);
+        }
+    }
+
+    private static String read(String[] arguments) {
+        return Settings.read(arguments, System.getenv(), Path.of("")).get(SETTING);
+    }
+
+    private static String command() {
+        return System.getProperty("sun.java.command", "");
     }
 
     private static ReleaseNumber compiled() {
@@ -39,8 +63,11 @@ public final class ProjectDefaults {
                 Objects.requireNonNullElse(
                         Thread.currentThread().getContextClassLoader(),
                         ProjectDefaults.class.getClassLoader());
-        var found = new CompiledDefaults(loader, System.getProperty("sun.java.command", "")).find();
-        return isKnown(found) ? found : ReleaseNumber.current().orElseThrow();
+        var found = new CompiledDefaults(loader, command()).find();
+        if (found.isUnnamed()) {
+            UnnamedDefaults.warnOnce();
+        }
+        return isKnown(found.release()) ? found.release() : ReleaseNumber.current().orElseThrow();
     }
 
     private static boolean isValid(String text) {

@@ -89,7 +89,8 @@ public enum StricterRule {
                     + " 502"),
     QUERY_NAMES_IN_ANY_CASE(
             "0.4.0",
-            "no error: with doudou.json=tolerant, names of query parameters match in any case"),
+            "no error: with doudou.json=tolerant, names of JSON members and query parameters match"
+                    + " in any case"),
     DECLARED_NAME(
             "0.4.0",
             "no error, but another name: a service without GDD_SERVICE_NAME or Kubernetes files is"
@@ -126,8 +127,9 @@ public enum StricterRule {
     INCOMPLETE_EVENTS(
             "0.4.0",
             "at run time: an event of an unknown sender that lacks a required value, one of"
-                    + " go-micro with only other members than its record, and a"
-                    + " tombstone without onTombstone, become dead letters"),
+                    + " go-micro with only other members than its record, and a tombstone without"
+                    + " onTombstone, become dead letters; a record that fits the attributes of a"
+                    + " CloudEvent gets its data"),
     NATS_SUBJECTS(
             "0.4.0",
             "at run time, on NATS: a subscription with a wildcard, and the header Nats-Msg-Id; a"
@@ -149,6 +151,14 @@ public enum StricterRule {
                     + " with TLS"),
     UNREADABLE_JSON_UPDATES(
             "0.4.0", "at run time: an update over a JSON document that the record cannot read"),
+    PROTO_READS_NOT_RETRIED(
+            "0.4.0",
+            "no error, but fewer retries: a Get method of a .proto file needs an"
+                    + " idempotency_level"),
+    AMBIGUOUS_CLOUD_EVENTS(
+            "0.5.0",
+            "at run time: a CloudEvent whose attributes and data both fit the receiver's record"
+                    + " becomes a dead letter"),
     GROUPS_AS_ROLES(
             "0.5.0", "at run time: a token's groups count as roles only if a setting names them");
 

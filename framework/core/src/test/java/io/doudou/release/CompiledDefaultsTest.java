@@ -125,7 +125,7 @@ class CompiledDefaultsTest {
             urls.add(entry.toUri().toURL());
         }
         try (var loader = new URLClassLoader(urls.toArray(URL[]::new), null)) {
-            return new CompiledDefaults(loader, command).find().toString();
+            return new CompiledDefaults(loader, command).find().release().toString();
         }
     }
 }

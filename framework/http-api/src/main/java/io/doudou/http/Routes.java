@@ -90,7 +90,7 @@ public final class Routes {
 
     /** Returns a copy with this filter around each route. */
     public Routes filtered(Filter filter) {
-        // Routes have no settings, so the defaults are those that the program was compiled with.
+        // Routes have no settings, so the defaults are those of the process.
         boolean keepsRoutes = StricterRule.FILTERS_KEEP_ROUTE.binds(Settings.none());
         return withEach(
                 route -> {

@@ -14,9 +14,13 @@ import io.doudou.cli.scaffold.FileLibraries;
 import io.doudou.cli.scaffold.SingleFileProject;
 import io.doudou.cli.shell.Outcome;
 import io.doudou.cli.shell.Program;
+import io.doudou.release.CompiledDefaults;
+import io.doudou.release.ReleaseNumber;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.Writer;
@@ -56,6 +60,36 @@ class OneFileTest {
         try (var javac = new Javac()) {
             return CompiledFile.of(file(text), ProjectTests.LIBRARIES, javac);
         }
+    }
+
+    @Test
+    void aCommentNamesTheDefaultsOfTheFileAndOfItsProject() throws IOException {
+        var text = "//DEFAULTS 0.3.0 // of May\r\nclass Hello { void main() {} }";
+        compiled(text).write(folder);
+        var names = Names.of("hello", Optional.empty());
+
+        assertThat(folder.resolve(CompiledDefaults.PROGRAMS + "Hello")).hasContent("0.3.0");
+        assertThat(new SingleFileProject(file(text), "0.4.0").files(names).getFirst().content())
+                .contains("<doudou.defaults>0.3.0<");
+    }
+
+    @Test
+    void theExampleNamesTheCurrentDefaultsAndOtherCommentsNameNone() throws IOException {
+        var example = JavaFile.read(Path.of("../../examples/Hello.java").toAbsolutePath());
+        var files = new SingleFileProject(example, "1").files(Names.of("hello", Optional.empty()));
+
+        assertThat(example.defaults()).isEqualTo(ReleaseNumber.current());
+        assertThat(files).noneMatch(file -> file.content().contains("// DEFAULTS"));
+        assertThat(file("//DEFAULTS\n// DEFAULTS of the shop\nclass Hello {}").defaults())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {" 4", " 0.4.x", " 99.0.0", " 0.3.0\n//DEFAULTS 0.4.0"})
+    void defaultsThatAreNotOneKnownReleaseAreRefused(String rest) {
+        assertThatThrownBy(() -> compiled("//DEFAULTS" + rest + "\nclass Hello {}"))
+                .isInstanceOf(Failure.class)
+                .hasMessageContaining("Hello.java: write one line // DEFAULTS");
     }
 
     @Test

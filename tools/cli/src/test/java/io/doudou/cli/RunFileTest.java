@@ -39,7 +39,7 @@ class RunFileTest {
 
             service.edit("new Greeting(\"", "new Greeting(7, \"");
             assertThat(service.requestUntil(GREETING, ok("Good day, Ada"), "service.java:"))
-                    .startsWith("my first service.java:13: ");
+                    .startsWith("my first service.java:14: ");
             service.requestUntil(GREETING, ok("Good day, Ada"), "the previous code stays live");
 
             service.edit("new Greeting(7, \"Good day", "new Greeting(\"Good night");

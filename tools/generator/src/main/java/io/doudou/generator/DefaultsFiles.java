@@ -2,6 +2,7 @@ package io.doudou.generator;
 
 import io.doudou.release.CompiledDefaults;
 import io.doudou.release.ReleaseNumber;
+import io.doudou.release.StricterRule;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -43,11 +44,14 @@ final class DefaultsFiles {
         if (!written.add(name)) {
             return;
         }
+        var given = environment.getOptions().get(StricterRule.PROPERTY);
+        var isUnnamed = given == null || given.isBlank() || given.equals(CompiledDefaults.UNNAMED);
+        var text = isUnnamed ? CompiledDefaults.UNNAMED : defaults.toString();
         var filer = environment.getFiler();
         try (var out =
                 filer.createResource(StandardLocation.CLASS_OUTPUT, "", name, type)
                         .openOutputStream()) {
-            out.write((defaults + "\n").getBytes(StandardCharsets.UTF_8));
+            out.write((text + "\n").getBytes(StandardCharsets.UTF_8));
         } catch (IOException failure) {
             environment.getMessager().printError("cannot write " + name + ": " + failure, type);
         }

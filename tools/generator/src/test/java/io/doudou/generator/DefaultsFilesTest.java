@@ -7,6 +7,7 @@ import io.doudou.release.CompiledDefaults;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,6 +18,16 @@ class DefaultsFilesTest {
 
     @TempDir private Path sources;
     @TempDir private Path output;
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-proc:full", "-Adoudou.defaults=0.1.0-unnamed"})
+    void aBuildThatNamesNoDefaultsRecordsThat(String option) throws IOException {
+        Files.writeString(sources.resolve("Main.java"), "class Main { void main() {} }");
+
+        Compilation.of(Compilation.Compiler.JAVAC, sources, output, option);
+
+        assertThat(output.resolve(CompiledDefaults.PROGRAMS + "Main")).hasContent("0.1.0-unnamed");
+    }
 
     @ParameterizedTest
     @EnumSource

@@ -80,6 +80,8 @@ class VersionScriptTest {
         var manual =
                 """
                 example-%1$s-SNAPSHOT.jar, doudou-%1$s.zip, doudou-bom:%1$s
+                // DEFAULTS %1$s
+                <doudou.defaults>%1$s</doudou.defaults>
                 <artifactId>doudou-parent</artifactId>
                 <version>%1$s</version>
                 <artifactId>other</artifactId>

@@ -1,5 +1,7 @@
 package io.doudou.cli.project;
 
+import io.doudou.release.StricterRule;
+
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
@@ -36,13 +38,9 @@ public record CompiledFile(JavaFile file, Compilation compilation) {
 
     public static CompiledFile of(JavaFile file, List<Path> libraries, Javac javac) {
         var sources = List.of(file.source());
-        return new CompiledFile(
-                file,
-                javac.compile(
-                        sources,
-                        libraries,
-                        List.of(),
-                        List.of("-Xlint:none", ModuleContract.OPTION + "off")));
+        var options = new ArrayList<>(List.of("-Xlint:none", ModuleContract.OPTION + "off"));
+        file.defaults().ifPresent(it -> options.add("-A" + StricterRule.PROPERTY + "=" + it));
+        return new CompiledFile(file, javac.compile(sources, libraries, List.of(), options));
     }
 
     /**

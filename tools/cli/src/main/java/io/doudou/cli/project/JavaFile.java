@@ -1,6 +1,7 @@
 package io.doudou.cli.project;
 
 import io.doudou.option.TextFile;
+import io.doudou.release.ReleaseNumber;
 
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
@@ -8,13 +9,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * A single-file program without a project. It declares additional libraries in comments, as in
- * JBang: {@code //DEPS group:artifact:version}.
+ * JBang: {@code //DEPS group:artifact:version}. {@code // DEFAULTS RELEASE} names its defaults.
  *
  * @param path the absolute path
  * @param text the source text
@@ -23,6 +25,9 @@ import java.util.stream.Stream;
 public record JavaFile(Path path, String text, List<Coordinates> libraries) {
 
     private static final String DEPENDENCIES = "//DEPS ";
+
+    /** Formatters add the space. Without a number, the line is an ordinary comment. */
+    private static final Pattern DEFAULTS = Pattern.compile("// ?DEFAULTS\\s+(\\d.*?)(?:\\s//.*)?");
 
     /** Commas and spaces separate libraries, except within a version range. */
     private static final Pattern WORD =
@@ -75,7 +80,9 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
         }
         // Only Java's own launcher skips a shebang.
         var source = text.startsWith("#!") ? "//" + text.substring(2) : text;
-        return new JavaFile(path, source, List.copyOf(libraries));
+        var file = new JavaFile(path, source, List.copyOf(libraries));
+        var _ = file.defaults(); // Reported like a wrong library, before anything is compiled.
+        return file;
     }
 
     private static List<String> words(String line) {
@@ -84,6 +91,26 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
                 .results()
                 .map(word -> word.group().replaceAll("\\s", ""))
                 .toList();
+    }
+
+    /**
+     * The release whose defaults the file names.
+     *
+     * @throws Failure when it names several, or none that this command knows
+     */
+    public Optional<ReleaseNumber> defaults() {
+        var lines = text.lines().map(DEFAULTS::matcher).filter(Matcher::matches).toList();
+        if (lines.isEmpty()) {
+            return Optional.empty();
+        }
+        var own = ReleaseNumber.current().orElseThrow();
+        var named = ReleaseNumber.of(lines.getFirst().group(1).strip());
+        if (lines.size() > 1 || named.isEmpty() || named.get().isAfter(own)) {
+            throw new Failure(
+                    "%s: write one line // DEFAULTS with a release of Doudou up to %s"
+                            .formatted(path.getFileName(), own));
+        }
+        return named;
     }
 
     /** Warnings about directives that have no effect. */

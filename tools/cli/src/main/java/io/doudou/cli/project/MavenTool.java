@@ -30,6 +30,12 @@ record MavenTool(Path folder, Shell shell, Terminal terminal, String doudouVersi
 
     @Override
     public Map<Module, Libraries> build(Project project, boolean warnsOfBreaks) {
+        var libraries = buildInWhole(project, warnsOfBreaks);
+        UnappliedDefaults.warnings(project(), project.modules()).forEach(terminal::warning);
+        return libraries;
+    }
+
+    private Map<Module, Libraries> buildInWhole(Project project, boolean warnsOfBreaks) {
         var whole = project();
         if (whole.homes().size() < 2) {
             return update(project, warnsOfBreaks);

@@ -38,6 +38,7 @@ public final class RepositoryBuild implements ProgramBuild {
     private final Map<Module, Libraries> libraries = new HashMap<>();
     private final Map<Module, List<String>> errors = new HashMap<>();
     private final Set<Module> warm = new HashSet<>();
+    private final Set<String> warned = new HashSet<>();
 
     /**
      * The modules that the last update compiled or found current. Their times are not read again:
@@ -90,6 +91,10 @@ public final class RepositoryBuild implements ProgramBuild {
             beforeMaven.run();
             runMaven(rest, true);
         }
+        var built = wanted.stream().filter(current::contains).toList();
+        UnappliedDefaults.warnings(repository.whole(), built).stream()
+                .filter(warned::add)
+                .forEach(terminal::warning);
     }
 
     @Override

@@ -13,8 +13,9 @@ import java.util.stream.Collectors;
  *
  * @param libraries beside {@code io.doudou:doudou}
  * @param doudouVersion the version of the framework
+ * @param defaults the release whose defaults the project has
  */
-record FilePom(List<Coordinates> libraries, String doudouVersion) {
+record FilePom(List<Coordinates> libraries, String doudouVersion, String defaults) {
 
     private static final Coordinates DOUDOU = new Coordinates("io.doudou", "doudou", "", "", "jar");
 
@@ -26,6 +27,11 @@ record FilePom(List<Coordinates> libraries, String doudouVersion) {
                   <scope>test</scope>
                 </dependency>
             """;
+
+    /** A POM with the defaults of its version. */
+    FilePom(List<Coordinates> libraries, String doudouVersion) {
+        this(libraries, doudouVersion, Skeleton.defaultsOf(doudouVersion));
+    }
 
     /** The POM of a project whose main class has this simple name. */
     Skeleton.File file(Names names, String main) {
@@ -82,7 +88,7 @@ record FilePom(List<Coordinates> libraries, String doudouVersion) {
                         doudouVersion,
                         group,
                         artifact,
-                        Skeleton.defaultsOf(doudouVersion),
+                        defaults,
                         main,
                         boms.isEmpty() ? "" : managed(boms.indent(2)),
                         elements(dependencies()) + (main.isEmpty() ? "" : TESTS));

@@ -28,7 +28,8 @@ import java.util.stream.Collectors;
 record FileTypes(String packageName, String header, List<String> imports, List<Type> types) {
 
     /** Directives for tools that run a file, such as {@code //DEPS}. */
-    private static final Pattern DIRECTIVE = Pattern.compile("(//[A-Z_]+ |///?(usr|bin)/).*");
+    private static final Pattern DIRECTIVE =
+            Pattern.compile("(//[A-Z_]+ |// DEFAULTS\\s+\\d|///?(usr|bin)/).*");
 
     /**
      * One type.

@@ -36,7 +36,9 @@ public record SingleFileProject(JavaFile file, String doudouVersion) {
             throw new Failure(name + " has no main; `doudou run --check` says what to add");
         }
         var files = new ArrayList<Skeleton.File>();
-        files.add(new FilePom(file.libraries(), doudouVersion).file(names, main.get()));
+        var defaults =
+                file.defaults().map(String::valueOf).orElse(Skeleton.defaultsOf(doudouVersion));
+        files.add(new FilePom(file.libraries(), doudouVersion, defaults).file(names, main.get()));
         var sources = "src/main/java/" + names.packagePath() + "/";
         for (var type : types.types()) {
             var text = types.source(type, names.packageName());
