@@ -5,6 +5,7 @@ import io.doudou.codec.JsonReader;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.NonFinite;
 import io.doudou.codec.binary.Encodings;
+import io.doudou.codec.binary.OmittedValue;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Problems;
 
@@ -15,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 
 /** Decodes the body of a message, by its content type. */
@@ -62,11 +64,13 @@ final class EventBodies {
     static <T> T read(
             Delivery delivery,
             Optional<MessageShape> shape,
-            MissingValues missing,
+            EventReading reading,
             JsonCodec<T> events,
             Problems problems) {
         var topic = delivery.topic();
-        var message = shape.map(known -> unwrapped(delivery, known)).orElse(delivery.message());
+        var message =
+                shape.map(known -> unwrapped(delivery, known, reading, events))
+                        .orElse(delivery.message());
         var label = message.header(Message.CONTENT_TYPE).orElse(JSON);
         var type = mediaType(label);
         var body = message.body();
@@ -88,16 +92,36 @@ final class EventBodies {
             throw new Malformed(topic + ": cannot read a message of type " + label);
         }
         var json = type.startsWith("text/") ? utf8(topic, label, body) : body;
-        var whole = shape.map(known -> missing.complete(topic, message, known, json)).orElse(json);
+        var whole =
+                shape.map(known -> reading.missing().complete(topic, message, known, json))
+                        .orElse(json);
         return JsonReader.read(whole, NAME, NonFinite.allowedIn(events), problems);
     }
 
     /** The data of a structured CloudEvent, unless the record is written for its envelope. */
-    private static Message unwrapped(Delivery delivery, MessageShape shape) {
+    private static Message unwrapped(
+            Delivery delivery, MessageShape shape, EventReading reading, JsonCodec<?> events) {
+        BooleanSupplier readsEnvelope = () -> reads(events, shape, delivery.message().body());
         return CloudEvent.leniently(delivery.message())
-                .filter(event -> event.isStructured() && !EventMembers.of(shape).describes(event))
+                .filter(CloudEvent::isStructured)
+                .filter(
+                        event ->
+                                !reading.parts()
+                                        .takesEnvelope(
+                                                delivery.topic(), event, shape, readsEnvelope))
                 .map(event -> event.data(delivery.topic()))
                 .orElse(delivery.message());
+    }
+
+    private static boolean reads(JsonCodec<?> events, MessageShape shape, byte[] json) {
+        var problems = new Problems();
+        try {
+            var whole = Encodings.protobufJson(OmittedValue.DEFAULT_OR_ABSENT).toJson(shape, json);
+            var _ = JsonReader.read(whole, NAME, NonFinite.allowedIn(events), problems);
+            return problems.count() == 0;
+        } catch (Malformed otherValues) {
+            return false;
+        }
     }
 
     private static byte[] utf8(String topic, String label, byte[] body) {

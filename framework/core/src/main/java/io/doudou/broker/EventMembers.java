@@ -1,6 +1,7 @@
 package io.doudou.broker;
 
 import io.doudou.codec.Cardinality;
+import io.doudou.codec.FieldKind;
 import io.doudou.codec.FieldShape;
 import io.doudou.codec.JsonParts;
 import io.doudou.codec.MessageShape;
@@ -24,6 +25,13 @@ import java.util.stream.Collectors;
  * @param required those that have neither a default nor an empty value
  */
 record EventMembers(MessageShape shape, Set<String> known, Set<String> required) {
+
+    /** The parts of a structured CloudEvent that a record may mean, by its names. */
+    enum Fit {
+        ENVELOPE,
+        DATA,
+        BOTH
+    }
 
     /** The most names that a reason lists, and their length. */
     private static final int NAMES_MAX = 5;
@@ -65,14 +73,44 @@ record EventMembers(MessageShape shape, Set<String> known, Set<String> required)
                 || (hasEnvelopeMembers && fits(names(event.envelope())) && !describesData(event));
     }
 
+    /** Where both parts fit, a member that is no attribute shows that the data are meant. */
+    Fit fit(CloudEvent event) {
+        if (shape.form() == Form.CHOICE) {
+            var chosen = shape.field(event.type());
+            return chosen == null ? Fit.DATA : of(chosen.message()).fit(event);
+        }
+        var outer = names(event.envelope());
+        if (!fits(outer) || hasNumberForText()) {
+            return Fit.DATA;
+        }
+        if (known.contains(CloudEvent.VERSION) || !fits(dataNames(event))) {
+            return Fit.ENVELOPE;
+        }
+        return known.stream().allMatch(name -> outer.contains(name) || CloudEvent.isOptional(name))
+                ? Fit.BOTH
+                : Fit.DATA;
+    }
+
+    /** An event's id is a string, though some of them look like numbers. */
+    private boolean hasNumberForText() {
+        return shape.fields().stream()
+                .filter(field -> loosely(field.name()).equals("id"))
+                .anyMatch(
+                        field ->
+                                field.kind() != FieldKind.STRING && field.kind() != FieldKind.TEXT);
+    }
+
+    private static Set<String> dataNames(CloudEvent event) {
+        return Optional.ofNullable(event.envelope().get(CloudEvent.DATA))
+                .flatMap(EventMembers::members)
+                .map(EventMembers::names)
+                .orElse(Set.of());
+    }
+
     /** Whether the data fit too, and have a member of the record that the envelope cannot fill. */
     private boolean describesData(CloudEvent event) {
         var outer = names(event.envelope());
-        var inner =
-                Optional.ofNullable(event.envelope().get(CloudEvent.DATA))
-                        .flatMap(EventMembers::members)
-                        .map(EventMembers::names)
-                        .orElse(Set.of());
+        var inner = dataNames(event);
         return fits(inner)
                 && inner.stream()
                         .filter(known::contains)

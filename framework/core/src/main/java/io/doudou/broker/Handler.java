@@ -39,14 +39,13 @@ record Handler(
 
     /** Reads the event of a delivery, and lets the guard decide whether the user's code gets it. */
     interface Code {
-        void receive(Delivery delivery, MissingValues missing, Guard guard) throws Exception;
+        void receive(Delivery delivery, EventReading reading, Guard guard) throws Exception;
     }
 
     /** Passes on the message as it is. */
     record RawCode(Receiver receiver) implements Code {
         @Override
-        public void receive(Delivery delivery, MissingValues missing, Guard guard)
-                throws Exception {
+        public void receive(Delivery delivery, EventReading reading, Guard guard) throws Exception {
             guard.pass(delivery, delivery.message(), receiver);
         }
     }

@@ -47,24 +47,28 @@ final class MissingValues {
             return convert(omitted, shape, json);
         }
         var isMicro = EventOrigin.isFromGoMicro(event);
+        var members = EventMembers.of(shape);
+        var mayLackAll = isMicro || members.required().isEmpty();
         var hasAny =
-                EventMembers.of(shape)
-                        .check(topic, json, isMicro, reason -> refuseOrWarn(reason, isMicro));
+                members.check(topic, json, isMicro, reason -> refuseOrWarn(reason, mayLackAll));
         return omitted == OmittedValue.DEFAULT_OR_ABSENT && hasAny && !isStrict
                 ? withZeros(topic, shape, json)
                 : convert(omitted, shape, json);
     }
 
-    /** A newer sender of go-micro leaves out all known members when they are zero. */
-    private void refuseOrWarn(String reason, boolean isMicro) {
-        if (isStrict || !isMicro) {
+    /**
+     * A newer sender of go-micro leaves out all known members when they are zero, and any sender
+     * may leave out optional ones.
+     */
+    private void refuseOrWarn(String reason, boolean mayLackAll) {
+        if (isStrict || !mayLackAll) {
             throw new Malformed(reason);
         }
         if (hasWarnedOfOthers.compareAndSet(false, true)) {
             LOG.log(
                     Level.WARNING,
-                    "{0}. It is read as zeros: if it is such an event, add its members to the"
-                            + " record. With doudou.defaults 0.4.0, it is a dead letter",
+                    "{0}. Its values are read as zero or empty: if it is such an event, add its"
+                        + " members to the record. With doudou.defaults 0.4.0, it is a dead letter",
                     reason);
         }
     }

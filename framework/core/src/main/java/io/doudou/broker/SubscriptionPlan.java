@@ -4,6 +4,8 @@ import io.doudou.api.Internal;
 import io.doudou.broker.Listeners.Listener;
 import io.doudou.call.once.OnceStore;
 import io.doudou.option.Settings;
+import io.doudou.release.ProjectDefaults;
+import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
 
 import java.util.ArrayList;
@@ -20,12 +22,14 @@ public final class SubscriptionPlan {
 
     private final Optional<OnceStore> store;
     private final Runnable onRepeat;
+    private final ReleaseNumber defaults;
 
     /** Whether an event that lacks a value, and a tombstone, are dead letters. */
     private final boolean isExact;
 
     private SubscriptionPlan(Optional<OnceStore> store, Runnable onRepeat, Settings settings) {
-        this.isExact = StricterRule.INCOMPLETE_EVENTS.binds(settings);
+        this.defaults = ProjectDefaults.of(settings);
+        this.isExact = StricterRule.INCOMPLETE_EVENTS.binds(defaults);
         this.store = store;
         this.onRepeat = onRepeat;
     }
@@ -121,7 +125,8 @@ public final class SubscriptionPlan {
     private Receiver receiver(Handler handler) {
         var guard = handler.once().isEmpty() ? Handler.Guard.NONE : once(handler);
         var missing = new MissingValues(handler.foreign().omitsZeros(), isExact);
-        return delivery -> handler.code().receive(delivery, missing, guard);
+        var reading = new EventReading(missing, new CloudEventParts(defaults));
+        return delivery -> handler.code().receive(delivery, reading, guard);
     }
 
     private Handler.Guard once(Handler handler) {

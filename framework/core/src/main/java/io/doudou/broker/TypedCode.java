@@ -29,16 +29,16 @@ record TypedCode<T>(
 
     /** A large event counts against the decoding budget until its receiver returns. */
     @Override
-    public void receive(Delivery delivery, MissingValues missing, Handler.Guard guard)
+    public void receive(Delivery delivery, EventReading reading, Handler.Guard guard)
             throws Exception {
         var plain = EventKinds.unlabelled(delivery, kind);
         if (Decoding.isSmall(delivery.message().bytes())) {
-            pass(delivery, read(plain, missing), guard);
+            pass(delivery, read(plain, reading), guard);
             return;
         }
         Decoding.scope(
                 () -> {
-                    pass(delivery, readCharged(plain, missing), guard);
+                    pass(delivery, readCharged(plain, reading), guard);
                     return delivery;
                 });
     }
@@ -47,9 +47,9 @@ record TypedCode<T>(
         guard.pass(delivery, event, _ -> receiver.receive(event));
     }
 
-    private T readCharged(Delivery delivery, MissingValues missing) {
+    private T readCharged(Delivery delivery, EventReading reading) {
         try {
-            return Decoding.charged(() -> read(delivery, missing));
+            return Decoding.charged(() -> read(delivery, reading));
         } catch (Fault fault) {
             if (fault.equals(DecodingBudget.tooLarge())) {
                 throw new Malformed(delivery.topic() + ": " + fault.detail(), fault);
@@ -60,17 +60,17 @@ record TypedCode<T>(
         }
     }
 
-    private T read(Delivery delivery, MissingValues missing) {
+    private T read(Delivery delivery, EventReading reading) {
         var shape = shapes.get().topic(SharedTopic.qualified(topic, kind));
         var problems = new Problems();
-        @Nullable T event = EventBodies.read(delivery, shape, missing, codec, problems);
+        @Nullable T event = EventBodies.read(delivery, shape, reading, codec, problems);
         if (problems.count() > 0 || event == null) {
             var summary = summary(problems);
             var mayBeZero =
                     shape.isPresent()
                             && (summary.contains(" is required")
                                     || summary.contains(" not be null"))
-                            && missing.isUnknown(delivery.message());
+                            && reading.missing().isUnknown(delivery.message());
             var remedy = mayBeZero ? "; " + MissingValues.REMEDY : "";
             throw new Malformed(
                     delivery.topic() + ": the event is invalid: " + summary + remedy,

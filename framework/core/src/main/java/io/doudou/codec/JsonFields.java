@@ -44,6 +44,7 @@ public final class JsonFields {
     private final boolean ignoresCase;
 
     private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final AtomicBoolean hasWarnedOfCase = new AtomicBoolean();
 
     private JsonFields(
             List<Field> fields,
@@ -181,11 +182,25 @@ public final class JsonFields {
         return new JsonFields(List.of(fields), ignoredNames, cases, rest, count, true);
     }
 
-    /** The index of the only field that accepts this name in another case, or -1. */
+    /** For a tolerant request: the field that accepts this name in another case, or -1. */
     int indexInOtherCase(String name) {
-        if (!ignoresCase) {
-            return -1;
+        if (ignoresCase) {
+            return onlyIndexIgnoringCase(name);
         }
+        int meant = hasWarnedOfCase.get() ? -1 : onlyIndexIgnoringCase(name);
+        if (meant >= 0 && !hasWarnedOfCase.getAndSet(true)) {
+            System.getLogger(JsonFields.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "a request or event has the member {0} in another case, which is not"
+                                + " read. With doudou.defaults 0.4.0 it is; first let filters that"
+                                + " check a body ignore case too",
+                            name(meant));
+        }
+        return -1;
+    }
+
+    private int onlyIndexIgnoringCase(String name) {
         int found = -1;
         for (var each : indexes.entrySet()) {
             if (each.getKey().equalsIgnoreCase(name)) {

@@ -192,7 +192,7 @@ public final class Database implements Resource {
      * of {@link Dao#page}, and rows that the query's order leaves equal get a stable one.
      *
      * @param query without a limit, an offset or a seek; it is not changed
-     * @param type filled as by {@code fetchInto}
+     * @param type filled by the names of the columns
      * @throws IllegalArgumentException if the page exceeds {@link DatabaseOptions#PAGE_SIZE_MAX};
      *     services respond with 400
      */

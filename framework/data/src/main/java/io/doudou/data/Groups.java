@@ -36,7 +36,7 @@ public final class Groups {
 
     /** Groups records by another record of the same row. */
     public static <K, V> Collector<Record, ?, Map<K, List<V>>> by(Class<K> key, Class<V> element) {
-        return collector(row -> row.into(key), element);
+        return collector(row -> RecordMappers.intoByName(row, key), element);
     }
 
     /** For a column that the row lacks, jOOQ would take any other of the same name. */
@@ -57,7 +57,7 @@ public final class Groups {
                 LinkedHashMap::new,
                 (groups, row) -> {
                     var group = groups.computeIfAbsent(key.apply(row), _ -> new ArrayList<>());
-                    var value = row.into(element);
+                    var value = RecordMappers.intoByName(row, element);
                     if (value != null) {
                         group.add(value);
                     }

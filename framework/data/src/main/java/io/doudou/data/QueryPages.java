@@ -15,7 +15,10 @@ record QueryPages(DSLContext jooq, PageLimit limit) {
     <T> PageOf<T> page(Select<?> query, Page page, Class<T> type) {
         requireAllRows(query);
         limit.check(page, () -> count(query));
-        List<T> items = page.size() == 0 ? List.of() : rows(query, page).map(row -> row.into(type));
+        List<T> items =
+                page.size() == 0
+                        ? List.of()
+                        : rows(query, page).map(row -> RecordMappers.intoByName(row, type));
         if (items.stream().anyMatch(Objects::isNull)) {
             throw new IllegalArgumentException(
                     "a page cannot hold the absent side of a left join: nest it in a record that"

@@ -21,6 +21,9 @@ import java.util.function.Function;
  */
 final class RecordMappers implements RecordMapperProvider, RecordMatcher {
 
+    /** Bound while {@link #intoByName} runs; jOOQ passes nothing else to a provider. */
+    private static final ScopedValue<Boolean> BY_NAME = ScopedValue.newInstance();
+
     private final Database database;
     private final RecordMapperProvider others;
     private final Map<Class<?>, Dao<?, ?>> daos = new ConcurrentHashMap<>();
@@ -34,6 +37,13 @@ final class RecordMappers implements RecordMapperProvider, RecordMatcher {
         this.others = others;
     }
 
+    /**
+     * {@code row.into(type)} for API that has always had names, whatever the project's defaults.
+     */
+    static <T> T intoByName(Record row, Class<T> type) {
+        return ScopedValue.where(BY_NAME, true).call(() -> row.into(type));
+    }
+
     @Override
     public <R extends Record, E> RecordMapper<R, E> provide(
             RecordType<R> rowType, Class<? extends E> type) {
@@ -41,8 +51,9 @@ final class RecordMappers implements RecordMapperProvider, RecordMatcher {
             return others.provide(rowType, type);
         }
         var known = latest.get(type);
-        if (known == null || !known.isFor(rowType)) {
-            known = new Latest(rowType, reader(rowType, type));
+        var prefersNames = BY_NAME.isBound();
+        if (known == null || !known.isFor(rowType) || known.prefersNames() != prefersNames) {
+            known = new Latest(rowType, prefersNames, reader(rowType, type, prefersNames));
             latest.put(type, known);
         }
         var reader = new AbsentInGroups(database.statements(), type, known.reader());
@@ -50,10 +61,21 @@ final class RecordMappers implements RecordMapperProvider, RecordMatcher {
         return row -> type.cast(lists.checked(reader.apply(row)));
     }
 
-    private Function<Record, @Nullable Object> reader(RecordType<?> rowType, Class<?> type) {
+    private Function<Record, @Nullable Object> reader(
+            RecordType<?> rowType, Class<?> type, boolean prefersNames) {
         var columns = QueryColumn.of(rowType.fields());
         if (RecordShape.isRow(type) || database.statements().mapsByName()) {
             return byName(type, columns, 0).unlessAbsent();
+        }
+        if (prefersNames) {
+            try {
+                return byName(type, columns, 0).unlessAbsent();
+            } catch (MappingException unmatched) {
+                // A query that is only right by position worked with these defaults.
+                if (hasNameOutOfPlace(type, columns)) {
+                    throw unmatched;
+                }
+            }
         }
         try {
             var byPosition = byPosition(rowType, type);
@@ -62,6 +84,15 @@ final class RecordMappers implements RecordMapperProvider, RecordMatcher {
         } catch (MappingException noPositions) {
             return byName(type, columns, 0).unlessAbsent();
         }
+    }
+
+    private boolean hasNameOutOfPlace(Class<?> type, List<QueryColumn> columns) {
+        var names = shape(type).components().stream().map(each -> each.name()).toList();
+        return columns.stream()
+                .filter(column -> column.index() < names.size())
+                .filter(column -> !column.isNamedInJava(names.get(column.index())))
+                .filter(column -> !column.isNamedWithTable(names.get(column.index())))
+                .anyMatch(column -> names.stream().anyMatch(column::isNamedInJava));
     }
 
     @SuppressWarnings("unchecked") // The rows are of this type.
@@ -131,7 +162,10 @@ final class RecordMappers implements RecordMapperProvider, RecordMatcher {
         }
     }
 
-    private record Latest(RecordType<?> rowType, Function<Record, @Nullable Object> reader) {
+    private record Latest(
+            RecordType<?> rowType,
+            boolean prefersNames,
+            Function<Record, @Nullable Object> reader) {
 
         @SuppressWarnings(
                 "ReferenceEquality") // The rows of one result share it; equals renders SQL.

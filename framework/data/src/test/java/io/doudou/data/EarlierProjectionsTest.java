@@ -4,6 +4,7 @@ import static io.doudou.data.BrandTable.BRAND;
 import static io.doudou.data.ProductTable.PRODUCT;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.jooq.impl.DSL.count;
 
 import io.doudou.data.schema.Tables;
@@ -76,6 +77,31 @@ class EarlierProjectionsTest {
         var query = database.jooq().select().from(BRAND).leftJoin(PRODUCT).onKey();
         assertThat(query.fetchGroups(BRAND.ID, Product.class).get(2L)).containsOnlyNulls();
         assertThat(log.with("Groups.by(key, Product.class)")).hasSize(1);
+    }
+
+    @Test
+    void pagesAndGroupsAreFilledByName() {
+        var query = database.jooq().select(PRODUCT.STOCK, PRODUCT.RESERVED).from(PRODUCT);
+        var level = new Level(2, 10);
+
+        assertThat(database.page(query, Page.of(1, 5), Level.class).items()).containsExactly(level);
+        assertThat(query.collect(Groups.by(PRODUCT.STOCK, Level.class)).get(10))
+                .containsExactly(level);
+        assertThat(query.collect(Groups.by(Level.class, Level.class))).containsOnlyKeys(level);
+        assertThat(log.records()).isEmpty();
+        assertThat(query.fetchInto(Level.class)).containsExactly(new Level(10, 2));
+    }
+
+    @Test
+    void aPageFallsBackToPositionsOnlyIfNoNameContradictsThem() {
+        var inOrder = database.jooq().select(PRODUCT.VERSION, PRODUCT.STOCK).from(PRODUCT);
+        var swapped = database.jooq().select(PRODUCT.STOCK, PRODUCT.VERSION).from(PRODUCT);
+
+        assertThat(database.page(inOrder, Page.of(1, 5), Level.class).items())
+                .containsExactly(new Level(0, 10));
+        assertThat(log.with("no column for Level.reserved")).hasSize(1);
+        assertThatThrownBy(() -> database.page(swapped, Page.of(1, 5), Level.class))
+                .hasMessageContaining("no column for Level.reserved");
     }
 
     private Level level(SelectField<?>... columns) {

@@ -21,12 +21,14 @@ import io.doudou.http.Opened;
 import io.doudou.http.Passing;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
+import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.http.client.RawNode;
 import io.doudou.http.server.RawHttp2;
 import io.doudou.http.server.RawHttp2.Frame;
 import io.doudou.stream.Source;
+import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,7 @@ class ProtoFileMethodsTest {
                     .field("text", Cardinality.ONE, FieldKind.STRING)
                     .procedure("Desk.Watch", "Note", "Note")
                     .procedure("Desk.Chat", "Note", "Note")
+                    .procedure("Desk.GetNote", "Note", "Note")
                     .build();
 
     private static final Map<String, String> NOTE = Map.of("text", "hello");
@@ -123,6 +126,40 @@ class ProtoFileMethodsTest {
         assertThat(put(java).outgoing().idempotent()).isTrue();
         assertThat(put(SHAPES).outgoing().idempotent()).isFalse();
         assertThat(put(SHAPES).idempotent().outgoing().idempotent()).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.3.0, GET, true",
+        "0.3.0, PUT, false",
+        "0.3.0, DELETE, false",
+        "0.4.0, GET, false"
+    })
+    void earlierDefaultsStillRetryAReadAndWarn(String defaults, String verb, boolean isRetried) {
+        var route = Route.of("GetNote", verb, "/note", this::unavailableAtFirst);
+        var node =
+                opened.add(Local.application(Map.of()))
+                        .serve(Routes.of("reads", ProtoFileMethodsTest.class).route(route))
+                        .start();
+        var settings = Map.of("READS", node.address(), "GDD_DEFAULTS", defaults);
+        var client = opened.add(Local.application(settings)).client("reads");
+        var name = "Note" + verb + defaults;
+        var call =
+                Call.of(name, verb, "/note").procedure("Desk.GetNote", Passing.NAMED, () -> SHAPES);
+        try (var log = new LogLines("io.doudou.http.client.TypedClient")) {
+            var failure = catchThrowable(() -> client.json(call, TEXTS));
+
+            assertThat(failure == null).as("%s", failure).isEqualTo(isRetried);
+            assertThat(runs).hasValue(isRetried ? 2 : 1);
+            assertThat(log.with(name + " of reads is retried")).hasSize(isRetried ? 1 : 0);
+        }
+    }
+
+    private Response unavailableAtFirst(Request request) {
+        if (runs.incrementAndGet() == 1) {
+            throw GrpcCode.UNAVAILABLE.fault("desk.away", "No database.");
+        }
+        return Response.json(TEXTS, NOTE);
     }
 
     private static Call put(ServiceShapes shapes) {

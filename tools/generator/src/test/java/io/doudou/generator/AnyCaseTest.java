@@ -2,6 +2,9 @@ package io.doudou.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.codec.JsonFields;
+import io.doudou.testkit.LogLines;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +38,24 @@ class AnyCaseTest {
                 }
             }
             """;
+
+    @Test
+    void withEarlierDefaultsAMemberInAnotherCaseIsIgnoredWithAWarning(@TempDir Path folder)
+            throws Exception {
+        var source = SOURCE.replace("unitPrice", "accessLevel");
+        var file = Files.writeString(folder.resolve("Items.java"), source);
+        var compiled = Compiled.file(file, "-Adoudou.json=tolerant", "-Adoudou.defaults=0.3.0");
+        try (var items = ServedFixture.of(compiled, "shop.Items", "shop.Items$Echo");
+                var log = new LogLines(JsonFields.class)) {
+            for (int i = 0; i < 2; i++) {
+                var body = "{\"AccessLevel\":4}";
+                var added =
+                        items.send("POST", "/api/items", body, "Content-Type", "application/json");
+                assertThat(added.body()).isEqualTo("{\"accessLevel\":0}");
+            }
+            assertThat(log.with("accessLevel in another case")).hasSize(1);
+        }
+    }
 
     @Test
     void verbsWithoutAPathReadNamesInAnyCase(@TempDir Path folder) throws Exception {

@@ -42,6 +42,12 @@ class ForeignEventsTest {
                 record Change(String op, Optional<Price> before, Optional<Price> after) {}
                 record Sold(long cents) {}
                 record Doc(String id) {}
+                record Entry(String id, String type) {}
+                record Notice(String type, String subject) {}
+                record Attributes(String specversion, String id, String type) {}
+                record Data(Entry data) {}
+                record Counted(long id) {}
+                record Draft(String id, Optional<String> note) {}
                 record Blob(Optional<String> name, Optional<Map<String, String>> data) {}
                 record Loose(Optional<String> subject, Optional<String> tenant, Optional<Price> data) {}
 
@@ -49,6 +55,12 @@ class ForeignEventsTest {
                 @Topic("notes") void note(Note event);
                 @Topic("wholes") void whole(Whole event);
                 @Topic("docs") void doc(Doc event);
+                @Topic("entries") void entry(Entry event);
+                @Topic("notices") void notice(Notice event);
+                @Topic("attributes") void attributes(Attributes event);
+                @Topic("data") void data(Data event);
+                @Topic("counts") void counted(Counted event);
+                @Topic("drafts") void draft(Draft event);
                 @Topic("blobs") void blob(Blob event);
                 @Topic("looses") void loose(Loose event);
                 @Topic("envelopes") void envelope(Envelope event);
@@ -60,6 +72,9 @@ class ForeignEventsTest {
 
     private static final String OLD = "0.3.0";
     private static final String NEW = "0.4.0";
+    private static final String NEXT = "0.5.0";
+    private static final Message PAYMENT =
+            cloudEvent("paid", "\"data\":{\"id\":\"p7\",\"type\":\"card\"}");
     private static final String TEA = "{\"articleId\":\"tea\",\"cents\":450}";
     private static final String TEA_READ = "Price[articleId=tea, cents=450]";
 
@@ -252,6 +267,68 @@ class ForeignEventsTest {
         deliver(on("Loose"), OLD, cloudEvent("price", "\"data\":" + data));
 
         assertThat(calls).singleElement().asString().contains(TEA_READ).doesNotContain("inner");
+    }
+
+    @Test
+    void aRecordThatFitsAttributesAndDataKeepsWhatItsReleaseGaveIt() throws Exception {
+        try (var log = new LogLines(Listeners.class)) {
+            deliver(on("Entry"), OLD, PAYMENT, PAYMENT);
+            deliver(on("Entry"), NEW, PAYMENT);
+
+            assertThat(calls)
+                    .containsExactly(
+                            "Entry[id=e1, type=paid]",
+                            "Entry[id=e1, type=paid]",
+                            "Entry[id=p7, type=card]");
+            assertThat(log.with("Entry fits both")).hasSize(2);
+        }
+    }
+
+    @Test
+    void withTheNextDefaultsSuchARecordSaysWhichItMeans() throws Exception {
+        assertThatThrownBy(() -> deliver(on("Entry"), NEXT, PAYMENT))
+                .isInstanceOf(Malformed.class)
+                .hasMessageContainingAll("String specversion", "Envelope(Entry data)");
+        deliver(on("Attributes"), NEXT, PAYMENT);
+        deliver(on("Data"), NEXT, PAYMENT);
+
+        assertThat(calls)
+                .containsExactly(
+                        "Attributes[specversion=1.0, id=e1, type=paid]",
+                        "Data[data=Entry[id=p7, type=card]]");
+    }
+
+    @Test
+    void anOldProjectStillGetsTheAttributesThatOnlyTheEnvelopeHas() throws Exception {
+        var event = cloudEvent("paid", "\"subject\":\"s\",\"data\":{\"id\":\"p7\"}");
+        try (var log = new LogLines(Listeners.class)) {
+            deliver(on("Notice"), OLD, event);
+
+            assertThat(calls).containsExactly("Notice[type=paid, subject=s]");
+            assertThat(log.with("Notice gets the attributes")).hasSize(1);
+        }
+        assertThatThrownBy(() -> deliver(on("Notice"), NEW, event)).isInstanceOf(Malformed.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {OLD, NEW, NEXT})
+    void aRecordThatTheAttributesCannotFillGetsTheData(String defaults) throws Exception {
+        deliver(on("Price"), defaults, cloudEvent("a", "\"data\":" + TEA));
+        deliver(on("Counted"), defaults, cloudEvent("a", "\"data\":{\"id\":7}"));
+        deliver(on("Draft"), defaults, PAYMENT);
+
+        assertThat(calls)
+                .containsExactly(TEA_READ, "Counted[id=7]", "Draft[id=p7, note=Optional.empty]");
+    }
+
+    @Test
+    void anOldProjectsRecordOfOptionalValuesStillTakesOtherMembers() throws Exception {
+        try (var log = new LogLines(Listeners.class)) {
+            deliver(on("Note"), OLD, Message.of("{\"phone\":\"1\"}"));
+
+            assertThat(calls).containsExactly("Note[text=Optional.empty]");
+            assertThat(log.with("no member of Note")).hasSize(1);
+        }
     }
 
     @Test

@@ -109,8 +109,7 @@ final class ClinicServiceJson {
                     .optional("status")
                     .required("error")
                     .required("message")
-                    .required("path")
-                    .inAnyCase();
+                    .required("path");
 
     private static final JsonFields OWNER_FIELDS_2 =
             JsonFields.none()
@@ -119,64 +118,51 @@ final class ClinicServiceJson {
                     .required("lastName", "last_name")
                     .required("address")
                     .required("telephone")
-                    .required("pets")
-                    .inAnyCase();
+                    .required("pets");
 
     private static final JsonFields OWNER_FIELDS_FIELDS =
             JsonFields.none()
                     .required("firstName", "first_name")
                     .required("lastName", "last_name")
                     .required("address")
-                    .required("telephone")
-                    .inAnyCase();
+                    .required("telephone");
 
     private static final JsonFields PET_FIELDS_2 =
             JsonFields.none()
                     .required("id")
                     .required("name")
                     .optional("birthDate", "birth_date")
-                    .required("type")
-                    .inAnyCase();
+                    .required("type");
 
     private static final JsonFields PET_FIELDS_FIELDS =
-            JsonFields.none()
-                    .required("name")
-                    .optional("birthDate", "birth_date")
-                    .required("type")
-                    .inAnyCase();
+            JsonFields.none().required("name").optional("birthDate", "birth_date").required("type");
 
     private static final JsonFields PET_TYPE_FIELDS_2 =
-            JsonFields.none().required("id").optional("name").inAnyCase();
+            JsonFields.none().required("id").optional("name");
 
-    private static final JsonFields PET_TYPE_FIELDS_FIELDS =
-            JsonFields.none().required("name").inAnyCase();
+    private static final JsonFields PET_TYPE_FIELDS_FIELDS = JsonFields.none().required("name");
 
     private static final JsonFields SPECIALTY_FIELDS =
-            JsonFields.none().required("id").required("name").inAnyCase();
+            JsonFields.none().required("id").required("name");
 
     private static final JsonFields VET_FIELDS_2 =
             JsonFields.none()
                     .required("id")
                     .required("firstName", "first_name")
-                    .required("lastName", "last_name")
-                    .inAnyCase();
+                    .required("lastName", "last_name");
 
     private static final JsonFields VET_FIELDS_FIELDS =
-            JsonFields.none()
-                    .required("firstName", "first_name")
-                    .required("lastName", "last_name")
-                    .inAnyCase();
+            JsonFields.none().required("firstName", "first_name").required("lastName", "last_name");
 
     private static final JsonFields VISIT_FIELDS_2 =
             JsonFields.none()
                     .required("id")
                     .optional("date")
                     .required("description")
-                    .optional("petId", "pet_id")
-                    .inAnyCase();
+                    .optional("petId", "pet_id");
 
     private static final JsonFields VISIT_FIELDS_FIELDS =
-            JsonFields.none().optional("date").required("description").inAnyCase();
+            JsonFields.none().optional("date").required("description");
 
     private static final Pattern PATTERN = Pattern.compile("[0-9]{1,20}");
 

@@ -2,6 +2,7 @@ package io.doudou.http.client;
 
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.UnknownConstants;
+import io.doudou.http.Call;
 import io.doudou.http.Outgoing;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.text.MeantRoute;
@@ -18,8 +19,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Tolerates the differences between a client's interface and its service's that only the defaults
- * of 0.3.0 refuse, or that third parties often have, and warns once for each method. Thread-safe.
+ * Tolerates the differences between a client's interface and its service's that only later defaults
+ * refuse, or that third parties often have, and warns once for each method. Thread-safe.
  */
 final class InterfaceDifferences {
 
@@ -36,15 +37,34 @@ final class InterfaceDifferences {
             "{0} of {1}: a {2} without a body is read as an empty list or map; to tell them apart,"
                     + " declare the result @Nullable";
 
+    private static final String RETRIED_BY_NAME =
+            "{0} of {1} is retried because its name makes it a {2}; if it is safe to run twice,"
+                + " give it an idempotency_level in the .proto file, because the defaults of 0.4.0"
+                + " retry only such methods";
+
     private final String service;
+    private final boolean retriesByName;
     private final boolean refusesConstants;
     private final boolean refusesSegments;
     private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     InterfaceDifferences(String service, Settings settings) {
         this.service = service;
+        this.retriesByName = !StricterRule.PROTO_READS_NOT_RETRIED.binds(settings);
         this.refusesConstants = StricterRule.UNKNOWN_OPTIONAL_CONSTANTS.binds(settings);
         this.refusesSegments = StricterRule.FIXED_SEGMENT_FOR_VARIABLE.binds(settings);
+    }
+
+    /**
+     * The request of a call. Only a {@code GET} from a {@code .proto} file can be not idempotent.
+     */
+    Outgoing request(Call call) {
+        var request = call.outgoing();
+        if (!retriesByName || request.idempotent() || !request.method().equals("GET")) {
+            return request;
+        }
+        warn(RETRIED_BY_NAME, request, request.method());
+        return call.idempotent().outgoing();
     }
 
     /** The codec for the response to a request. */

@@ -379,7 +379,7 @@ public final class TypedClient implements ServiceClient {
      * @param others the end of that header for a call that names some
      */
     private Outgoing request(Call call, String usual, String others) {
-        var request = (isIdempotent ? call.idempotent() : call).outgoing();
+        var request = differences.request(isIdempotent ? call.idempotent() : call);
         differences.nameInterface(request);
         var headers = request.headers();
         var named = call.expected().map(Expected::accepted).orElse("");

@@ -1,6 +1,7 @@
 package io.doudou.generator.model;
 
 import io.doudou.release.ReleaseNumber;
+import io.doudou.release.StricterRule;
 
 /**
  * The values of the processor options.
@@ -35,6 +36,11 @@ public record Options(
                     false,
                     "1.0.0",
                     ReleaseNumber.FIRST);
+
+    /** Whether requests may write the names of members and query parameters in any case. */
+    public boolean readsNamesInAnyCase() {
+        return tolerant && StricterRule.QUERY_NAMES_IN_ANY_CASE.binds(defaults);
+    }
 
     /** How a method's name becomes a path. */
     public enum Paths {

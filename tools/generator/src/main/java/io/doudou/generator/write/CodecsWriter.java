@@ -235,7 +235,7 @@ final class CodecsWriter {
         if (!record.memberCount().equals(Declaration.RecordType.ANY_COUNT)) {
             value.add(".counted($L, $L)", record.memberCount().min(), record.memberCount().max());
         }
-        if (service.options().tolerant()) {
+        if (service.options().readsNamesInAnyCase()) {
             value.add(".inAnyCase()");
         }
         return Constants.field(

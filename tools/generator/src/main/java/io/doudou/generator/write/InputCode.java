@@ -16,7 +16,6 @@ import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.shape.Procedures;
-import io.doudou.release.StricterRule;
 
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -118,8 +117,7 @@ final class InputCode {
 
     private CodeBlock queryInAnyCase(Method method) {
         var code = CodeBlock.builder();
-        var options = service.options();
-        if (options.tolerant() && StricterRule.QUERY_NAMES_IN_ANY_CASE.binds(options.defaults())) {
+        if (service.options().readsNamesInAnyCase()) {
             var keys =
                     method.leaves()
                             .filter(InputCode::isInQueryOrForm)
