@@ -45,6 +45,7 @@ interface Detector {
         return switch (parts[0]) {
             case "setting" -> setting(pattern);
             case "path" -> path(Pattern.compile(pattern));
+            case "always" -> Searches::buildFile;
             case "gateway" -> Searches::gateways;
             case "gateway-filter" -> Searches::gatewayFilters;
             case "prefix-without" -> project -> Searches.prefixesWithout(pattern, project);

@@ -29,6 +29,8 @@ public final class Findings {
 
     Findings(UpgradePlan plan, String version, List<UpgradeStep> table) {
         project = ProjectText.read(plan.root());
+        var ahead = table.stream().filter(step -> isAhead(step, plan, version)).toList();
+        ahead.forEach(step -> search(step, Optional.empty()));
         for (var rule : plan.rules()) {
             var steps = table.stream().filter(step -> step.cause().equals(rule.name())).toList();
             steps.forEach(step -> search(step, Optional.of(rule)));
@@ -37,8 +39,6 @@ public final class Findings {
                 findings.add(new Finding(Harm.FAILURE, Optional.of(rule), advice, List.of()));
             }
         }
-        var ahead = table.stream().filter(step -> isAhead(step, plan, version)).toList();
-        ahead.forEach(step -> search(step, Optional.empty()));
         hasSearched = !ahead.isEmpty() || !plan.rules().isEmpty();
     }
 
@@ -54,19 +54,26 @@ public final class Findings {
         }
     }
 
-    /** Prints them, the worst first, and then the limits of the search. */
+    /** Prints what changes now, then what waits for the defaults, and the limits of the search. */
     public void print(Terminal terminal, boolean keepsDefaults) {
-        for (var harm : Harm.values()) {
-            var group = findings.stream().filter(finding -> finding.harm() == harm).toList();
-            if (!group.isEmpty()) {
-                terminal.blank();
-                terminal.line(terminal.bold(harm.heading + ":"));
-                group.forEach(finding -> print(finding, terminal));
-            }
-        }
+        var waiting =
+                findings.stream().filter(it -> keepsDefaults && it.rule().isPresent()).toList();
+        printByHarm(findings.stream().filter(it -> !waiting.contains(it)).toList(), ":", terminal);
+        printByHarm(waiting, ", once you raise the defaults:", terminal);
         if (hasSearched) {
             terminal.blank();
             notes(keepsDefaults).forEach(terminal::line);
+        }
+    }
+
+    private void printByHarm(List<Finding> some, String headingEnd, Terminal terminal) {
+        for (var harm : Harm.values()) {
+            var group = some.stream().filter(finding -> finding.harm() == harm).toList();
+            if (!group.isEmpty()) {
+                terminal.blank();
+                terminal.line(terminal.bold(harm.heading + headingEnd));
+                group.forEach(finding -> print(finding, terminal));
+            }
         }
     }
 

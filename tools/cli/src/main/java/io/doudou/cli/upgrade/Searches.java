@@ -7,6 +7,7 @@ import io.doudou.option.SettingsFiles;
 import io.doudou.release.StricterRule;
 
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
@@ -28,6 +29,16 @@ final class Searches {
                     "(?:^|,)\\s*(?<path>/[^\\s=,]*)\\s*=\\s*(?<target>[^\\s,\"']+)(?<words>[^,]*)");
 
     private Searches() {}
+
+    /** The project's first build file, for a step that no line can show. */
+    static Stream<Place> buildFile(ProjectText project) {
+        return project
+                .files(Kind.BUILD)
+                .map(SearchedFile::path)
+                .min(Comparator.comparingInt(Path::getNameCount).thenComparing(file -> file))
+                .map(file -> new Place(file, 1, ""))
+                .stream();
+    }
 
     static Stream<Place> gateways(ProjectText project) {
         return project.files(Kind.JAVA).flatMap(file -> file.find(GATEWAY));

@@ -168,6 +168,35 @@ class FindingsTest {
         assertThat(report()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '!',
+            textBlock =
+                    """
+                    return Download.of(folder.resolve(f(a, b)));   ! media type
+                    app.subscribe(OrdersTopics.of(shop));          ! readiness
+                    Source<Row> getRows();                         ! GDD_WRITE_TIMEOUT
+                    app.subscribe(OrdersTopics.of(shop));          ! dead letter with any defaults
+                    it.queue("${q}");                              ! refers to a setting
+                    """)
+    void whatChangesNowIsPrintedBeforeWhatWaits(String code, String advice) throws IOException {
+        pom("0.3.0", "0.3.0");
+        write("src/main/java/A.java", code);
+        write("src/main/resources/doudou.contract", "");
+
+        assertThat(report("0.4.0", UpgradeStep.all(), true))
+                .containsSubsequence(
+                        advice, "Security, once you raise the defaults:", "[defaults 0.4.0]");
+    }
+
+    @Test
+    void aStepThatNoLineCanShowNamesTheBuildFile() throws IOException {
+        write("api/pom.xml", "<project/>");
+
+        assertThat(Detector.of(List.of("always")).find(ProjectText.read(root)))
+                .containsExactly(new Place(root.resolve("pom.xml"), 1, ""));
+    }
+
     @Test
     void aRuleWithoutADetectorIsAlwaysPrinted() {
         assertThat(report(List.of())).contains(StricterRule.LOSSY_DAO_CALLS.summary());
@@ -185,10 +214,14 @@ class FindingsTest {
     }
 
     private String report(List<UpgradeStep> table) {
+        return report(RELEASE, table, false);
+    }
+
+    private String report(String release, List<UpgradeStep> table, boolean keepsDefaults) {
         var output = new StringWriter();
         var out = new PrintWriter(output);
-        new Findings(UpgradePlan.of(root, RELEASE, true), RELEASE, table)
-                .print(new Terminal(out, out, false, true, () -> Instant.EPOCH), false);
+        new Findings(UpgradePlan.of(root, release, !keepsDefaults), release, table)
+                .print(new Terminal(out, out, false, true, () -> Instant.EPOCH), keepsDefaults);
         return output.toString();
     }
 
