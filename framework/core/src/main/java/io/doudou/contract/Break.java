@@ -25,6 +25,9 @@ public record Break(
         List<Use> uses,
         Location location) {
 
+    static final String RENAMED = "was renamed to %s";
+    static final String REPLACED = "was removed, and %s is new";
+
     /** Which version fails to read what the other one writes. */
     public enum Direction {
         NEW_READERS,
@@ -155,6 +158,12 @@ public record Break(
     /** The name and the change, as the file lists it. */
     public String summary() {
         return name + " " + change;
+    }
+
+    /** Whether a file lists it. Files of 0.4.0 and earlier call each replacement a rename. */
+    public boolean isAmong(List<String> summaries) {
+        var asRename = summary().replaceFirst(REPLACED.formatted("(.+)"), RENAMED.formatted("$1"));
+        return summaries.contains(summary()) || summaries.contains(asRename);
     }
 
     /** The change, the harm and the remedy. */

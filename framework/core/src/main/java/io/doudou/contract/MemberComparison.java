@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Finds the breaks among the members of one operation or type. */
@@ -45,18 +46,28 @@ final class MemberComparison {
             compareNumbers(old, now);
             compareNulls(old, now);
         } else {
-            retyped(
-                    old,
-                    now,
-                    direction(
-                            TypeNames.reads(newType, oldType), TypeNames.reads(oldType, newType)));
-            if (TypeNames.reads(newType, oldType)) {
+            boolean newReadsOld = reads(now, newType, oldType);
+            retyped(old, now, direction(newReadsOld, reads(old, oldType, newType)));
+            if (newReadsOld) {
                 compareWidenedDefault(old, now);
             }
         }
         compareEncodings(old, now);
         compareAttribute(old, now, Attribute.KEY);
         compareLimits(old, now);
+    }
+
+    /** In a URL or a header every value is text, unless gRPC or go-micro carry it too. */
+    private boolean reads(Member member, String reader, String writer) {
+        boolean isText =
+                !isProcedure()
+                        && Set.of(
+                                        Member.Kind.QUERY,
+                                        Member.Kind.PATH,
+                                        Member.Kind.HEADER,
+                                        Member.Kind.COOKIE)
+                                .contains(member.kind());
+        return TypeNames.reads(reader, writer) || (isText && TypeNames.readsAsText(reader, writer));
     }
 
     private static Direction direction(boolean newReadsOld, boolean oldReadsNew) {
@@ -89,12 +100,10 @@ final class MemberComparison {
                         && old.kind() != Member.Kind.BODY
                         && !old.key().equals(now.key());
         if (mattersInHttp || isProcedure()) {
-            report(
-                    old,
-                    now,
-                    "was renamed to " + now.name(),
-                    Remedies.keepName(old),
-                    Direction.BOTH);
+            // A variable of a path and a body are known by their place.
+            boolean isLikely = !mattersInHttp || new MemberPairs.Pair(old, now).hasSimilarNames();
+            var change = (isLikely ? Break.RENAMED : Break.REPLACED).formatted(now.name());
+            report(old, now, change, Remedies.keepName(old), Direction.BOTH);
         }
     }
 

@@ -2,15 +2,33 @@ package io.doudou.contract;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 
 /**
- * The members of two matched blocks. If one is gone and a similar one is new, they are taken for a
- * pair; the guess only changes the wording, because either way the compiler refuses it.
+ * The members of two matched blocks. If one is gone and one of its type is new, they are judged
+ * together, because a rename would lose the value. Only similar names are called a rename.
  */
 record MemberPairs(List<Pair> pairs, List<Member> removed, List<Member> added) {
 
-    record Pair(Member before, Member after) {}
+    /** A shorter name is part of too many others. */
+    private static final int PART_CHARS_MIN = 3;
+
+    record Pair(Member before, Member after) {
+
+        /** Whether one name contains the other, without case and separators. */
+        boolean hasSimilarNames() {
+            var old = letters(before);
+            var now = letters(after);
+            return old.equals(now)
+                    || (Math.min(old.length(), now.length()) >= PART_CHARS_MIN
+                            && (old.contains(now) || now.contains(old)));
+        }
+
+        private static String letters(Member member) {
+            return member.name().replaceAll("[_-]", "").toLowerCase(Locale.ROOT);
+        }
+    }
 
     static MemberPairs of(Match match) {
         var members = new MemberPairs(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
@@ -28,6 +46,7 @@ record MemberPairs(List<Pair> pairs, List<Member> removed, List<Member> added) {
                         });
         members.added.addAll(later.values());
         members.pair(MemberPairs::isMoved);
+        members.pair(pair -> isRenamed(pair, match) && pair.hasSimilarNames());
         members.pair(pair -> isRenamed(pair, match));
         return members;
     }

@@ -13,7 +13,7 @@ final class Remedies {
 
     static String keepName(Member old) {
         var name = Words.quoted(old.name());
-        var keep = "Keep the name on the wire with ";
+        var keep = "If it was renamed, keep the name on the wire with ";
         return switch (old.kind()) {
             case QUERY ->
                     keep
@@ -27,7 +27,7 @@ final class Remedies {
                                                                             + 1)));
             case HEADER -> keep + "@Header(" + name + ")";
             case COOKIE -> keep + "@Cookie(" + name + ")";
-            case COLUMN -> "Keep the name with @Column(name = " + name + ")";
+            case COLUMN -> "If it was renamed, keep the name with @Column(name = " + name + ")";
             case PATH -> "Keep the name, which gRPC and go-micro send" + HTTP_ONLY;
             default -> keep + "@JsonName(" + name + ")";
         };

@@ -132,6 +132,15 @@ final class TypeNames {
         return inProtobuf(reader).equals(inProtobuf(writer)) && includes(reader, writer);
     }
 
+    /**
+     * Whether the reader is a string that takes every value of a single number, flag or the like.
+     */
+    static boolean readsAsText(String reader, String writer) {
+        var name = scalar(writer);
+        boolean isPlain = isNumber(name) || name.equals("boolean") || STRINGS.contains(name);
+        return isPlain && includes(reader, withInnermost(writer, "string"));
+    }
+
     private static boolean includes(String reader, String writer) {
         if (writer.endsWith("?") && !reader.endsWith("?")) {
             return false;

@@ -182,7 +182,7 @@ final class ProjectContracts {
 
     private Stream<String> acceptedAmong(List<Break> breaks) {
         var noted = modules.stream().flatMap(each -> each.released().accepted().stream()).toList();
-        return breaks.stream().filter(each -> noted.contains(each.summary())).map(Break::name);
+        return breaks.stream().filter(each -> each.isAmong(noted)).map(Break::name);
     }
 
     private List<Break> breaks() {

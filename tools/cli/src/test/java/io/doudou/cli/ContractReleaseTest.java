@@ -135,7 +135,7 @@ class ContractReleaseTest {
         var source = project.resolve("api/src/main/java/shop/Shop.java");
         Files.writeString(source, Files.readString(source).replace("int id", "int number"));
 
-        assertThat(succeeding(project, "run", "--check")).contains("getItem.id was renamed");
+        assertThat(succeeding(project, "run", "--check")).contains("getItem.id was removed");
         assertThat(inputs).doesNotExist();
         assertThat(Files.readAllLines(state.resolve("createdFiles.lst")))
                 .contains("shop/Shop.class", Contract.FOLDER + "shop.Shop");
@@ -217,7 +217,7 @@ class ContractReleaseTest {
                                         "--since",
                                         "HEAD")
                                 .output())
-                .contains("PageQuery.kind was renamed")
+                .contains("PageQuery.kind was removed")
                 .doesNotContain("colr");
         assertThat(file).hasContent(withTypo);
 

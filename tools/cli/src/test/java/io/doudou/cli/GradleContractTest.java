@@ -81,7 +81,7 @@ class GradleContractTest {
 
         write("Order", "public record Order(long amount) {}");
 
-        assertThat(build()).contains("Order.java:1: error: Order.cents was renamed", "1 error");
+        assertThat(build()).contains("Order.java:1: error: Order.cents was removed", "1 error");
         assertThat(
                         CommandRun.of(shell, project, "svc", "contract", "--accept", "Order.cents")
                                 .output())

@@ -168,9 +168,9 @@ class GradleProjectTest {
         assertThat(refusal(shop, "svc", "pack"))
                 .contains("these changes break the contract", "Order.item");
         assertThat(CommandRun.succeeding(shop, "run", "--check"))
-                .contains("Order.item was renamed");
+                .contains("Order.item was removed");
         assertThat(run(shop, "sh", "gradlew", "--no-configuration-cache", ":api:jar"))
-                .contains("error: Order.item was renamed");
+                .contains("error: Order.item was removed");
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.doudou.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.contract.Changes;
 import io.doudou.contract.Contract;
 import io.doudou.contract.Section;
 
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -64,10 +66,54 @@ class ContractTest {
 
         assertThat(compile().problems())
                 .containsExactly(
-                        "Orders.java:3 Order.cents was renamed to amount; running callers and"
-                            + " waiting events still use the old form. Keep the name on the wire"
-                            + " with @JsonName(\"cents\"). To change it all the same, run: doudou"
-                            + " svc contract --accept Order.cents");
+                        "Orders.java:3 Order.cents was removed, and amount is new; running callers"
+                            + " and waiting events still use the old form. If it was renamed, keep"
+                            + " the name on the wire with @JsonName(\"cents\"). To change it all"
+                            + " the same, run: doudou svc contract --accept Order.cents");
+    }
+
+    @Test
+    void aReplacementThatAnEarlierReleaseAcceptedAsARenameStaysAccepted() throws IOException {
+        release();
+        write("Orders", SERVICE.replace("cents", "amount"));
+        compile("-Adoudou.contract=off", "-proc:only");
+
+        var breaks = Changes.of(Contract.read(file()), sections(), LocalDate.EPOCH).refused();
+
+        assertThat(breaks)
+                .singleElement()
+                .matches(it -> it.isAmong(List.of("Order.cents was renamed to amount")))
+                .matches(it -> !it.isAmong(List.of("Order.cents was renamed to total")));
+    }
+
+    @Test
+    void onlySimilarNamesAreTakenForARename() throws IOException {
+        var source = "@Service public interface Orders { record Info(%s) {} Info getInfo(); }";
+        write("Orders", source.formatted("long memory, long total"));
+        release();
+        write("Orders", source.formatted("long totalCount, long unread"));
+
+        assertThat(String.join("\n", compile("-proc:only").problems()))
+                .contains("Info.total was renamed to totalCount", "Info.memory was removed")
+                .doesNotContain("Info.memory was renamed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "long, String, true, 0",
+        "long, String, false, 1",
+        "String, long, true, 1",
+        "Optional<Long>, String, true, 1"
+    })
+    void aQueryParameterMayBecomeAStringWhereOnlyHttpCarriesIt(
+            String from, String to, boolean isHttpOnly, int errors) throws IOException {
+        var source = "@Service public interface Orders { int getCount(%s since); }";
+        write("Orders", source.formatted(from));
+        var protocols = isHttpOnly ? "$0\nprotocols http" : "$0";
+        Files.writeString(file(), release().replaceFirst("(?m)^.*format \\d+$", protocols));
+        write("Orders", source.formatted(to));
+
+        assertThat(compile("-proc:only").errors()).hasSize(errors);
     }
 
     @ParameterizedTest
@@ -109,7 +155,7 @@ class ContractTest {
                     long cents, | ''                   | 2 Order.cents was removed
                     long cents  | OptionalLong cents   | 3 Order.cents may now be null
                     PAID        | VOID, PAID           | 6 State.VOID is new
-                    int size    | int limit            | 9 user.size was renamed to limit
+                    int size    | int pageSize         | 9 user.size was renamed to pageSize
                     "20"        | "50"                 | 9 user.size changed its default from 20 to 50
                     postOrder   | postSale             | 7 Orders.postOrder was removed or renamed
                     user(       | find(                | 8 Orders.user changed its procedure

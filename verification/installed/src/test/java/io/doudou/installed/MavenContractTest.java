@@ -31,7 +31,7 @@ class MavenContractTest {
         user.doudou(project, "run", "--check");
 
         assertThat(user.run(project, "mvn", "--fail-never", "-pl", "api", "compile"))
-                .contains("BUILD FAILURE", "getItem.id was renamed to number");
+                .contains("BUILD FAILURE", "getItem.id was removed, and number is new");
         user.doudou(project, "svc", "contract", "--accept", "getItem.id");
         assertThat(user.run(project, "mvn", "-pl", "api", "compile")).contains("BUILD SUCCESS");
     }
