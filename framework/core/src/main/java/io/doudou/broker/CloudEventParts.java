@@ -18,10 +18,6 @@ final class CloudEventParts {
 
     private static final Logger LOG = System.getLogger(Listeners.class.getName());
 
-    private static final String REMEDY =
-            "For the attributes, add String specversion to the record; for the data, receive a"
-                    + " record Envelope(%s data)";
-
     private final boolean prefersData;
     private final boolean refusesAmbiguous;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
@@ -61,8 +57,8 @@ final class CloudEventParts {
 
     private void refuseOrWarn(String topic, MessageShape shape, boolean takesEnvelope) {
         var reason =
-                "%s: %s fits both the attributes and the data of a CloudEvent. %s"
-                        .formatted(topic, shape, REMEDY.formatted(shape));
+                "%1$s: %2$s fits both the attributes and the data of a CloudEvent. For the attributes, add String specversion to the record; for the data, receive a record Envelope(%2$s data)"
+                        .formatted(topic, shape);
         if (refusesAmbiguous) {
             throw new Malformed(reason);
         }
