@@ -18,7 +18,9 @@ import io.doudou.fault.Fault;
 import io.doudou.fault.Unknown;
 import io.doudou.gateway.Payments.Payment;
 import io.doudou.http.Access;
+import io.doudou.http.Handler;
 import io.doudou.http.Request;
+import io.doudou.http.Response;
 import io.doudou.http.ServiceClient;
 import io.doudou.http.Tracing;
 
@@ -73,12 +75,25 @@ class OnceServerTest {
                             }
                             return next.handle(request);
                         })
+                .filter(OnceServerTest::handleKey)
                 .serve(PaymentsRoutes.of(BANK).allowing(Access.ANYONE))
                 .start();
         for (var scheme : List.of("http", "grpc", "mucp")) {
             CLIENTS.put(scheme, CLUSTER.caller("payments", scheme, server).client("payments"));
         }
         CLIENTS.put("in-process", server.client("payments"));
+    }
+
+    /** Does with the key what the header X-Filter says. */
+    private static Response handleKey(Request request, Handler next) throws Exception {
+        var sent = request.headers().first(KEY).orElse("");
+        return switch (request.headers().first("X-Filter").orElse("")) {
+            case "scope" -> CallScope.current().with(KEY, sent).call(() -> next.handle(request));
+            case "baggage" -> next.handle(request.with("baggage", KEY + "=" + sent));
+            case "remove" -> next.handle(request.without(KEY));
+            case "set" -> next.handle(request.with(KEY, "the-same-for-" + request.query()));
+            default -> next.handle(request);
+        };
     }
 
     private static Optional<Caller> login(Request request) {
@@ -296,6 +311,41 @@ class OnceServerTest {
         pay(5, KEY, key, "baggage", "idempotency-key=" + key);
         pay(5, KEY, key, "baggage", "idempotency-key=" + key);
         assertThat(BANK.writes(account)).isEqualTo(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"scope", "baggage", "remove"})
+    void aFilterCannotTurnTheKeyOff(String filter) throws Exception {
+        pay(5, KEY, key, "X-Filter", filter);
+        var again = pay(5, KEY, key, "X-Filter", filter);
+
+        assertThat(again.headers().firstValue(REPLAYED)).contains("true");
+        assertThat(BANK.writes(account)).isOne();
+    }
+
+    @Test
+    void aFilterMayChooseTheKey() throws Exception {
+        post("/refunds/" + account + "?" + key, "", "X-Filter", "set");
+        post("/refunds/" + account + "?" + key, "", "X-Filter", "set", KEY, key);
+
+        assertThat(BANK.writes(account)).isOne();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"http", "grpc"})
+    void aFilterOfTheGatewayCannotTurnTheKeyOff(String protocol) {
+        var prefixes = Map.of("GDD_GATEWAY_PREFIXES", "/=" + server.address() + " all");
+        var gateway = Gateway.on(CLUSTER.alone(prefixes));
+        gateway.filter(
+                (request, next) ->
+                        CallScope.current().with(KEY, key).call(() -> next.handle(request)));
+        var outside = CLUSTER.caller("payments", protocol, gateway.start()).client("payments");
+
+        for (int i = 0; i < 2; i++) {
+            PaymentsClient.of(outside.withIdempotencyKey(key)).postPayment(new Payment(account, 5));
+        }
+
+        assertThat(BANK.writes(account)).isOne();
     }
 
     @Test

@@ -8,8 +8,10 @@ import io.doudou.http.FieldList;
 import io.doudou.http.Request;
 import io.doudou.http.dispatch.ForwardedMark;
 import io.doudou.http.text.HeaderNames;
+import io.doudou.http.text.IdempotencyKey;
 import io.doudou.http.wire.ScopeHeaders;
 
+import java.util.LinkedHashMap;
 import java.util.Random;
 
 /**
@@ -25,6 +27,7 @@ record ServiceHeaders(String via) {
     private static final NameSet REPLACED =
             new NameSet(
                     "baggage",
+                    "doudou-gateway-certificate",
                     "forwarded",
                     "timeout",
                     "traceparent",
@@ -63,10 +66,11 @@ record ServiceHeaders(String via) {
     FieldList of(Request request, Kind kind, Destination destination) {
         var received = FieldList.of(request.headers());
         var headers = HopByHop.without(received, REPLACED);
+        var scope = scope(headers);
         if (kind == Kind.GRPC) {
-            ClientHeaders.overrule(headers, CallScope.current().metadata());
+            ClientHeaders.overrule(headers, scope.metadata());
         }
-        ScopeHeaders.write(CallScope.current(), headers);
+        ScopeHeaders.write(scope, headers);
         headers.add("X-Forwarded-For", request.remoteAddress());
         headers.add("X-Forwarded-Proto", request.scheme());
         var host = received.get(HeaderNames.HOST);
@@ -86,6 +90,22 @@ record ServiceHeaders(String via) {
                 kind,
                 request.body() instanceof Body.Stream && received.get(HeaderNames.EXPECT) != null);
         return headers;
+    }
+
+    /** A service ignores a key that is also metadata, where a filter may have put it. */
+    private static CallScope scope(FieldList headers) {
+        var scope = CallScope.current();
+        if (headers.get(IdempotencyKey.HEADER) == null) {
+            return scope;
+        }
+        var others = new LinkedHashMap<>(scope.metadata());
+        others.keySet().removeIf(IdempotencyKey.HEADER::equalsIgnoreCase);
+        return new CallScope(
+                scope.requestId(),
+                scope.deadlineNanos(),
+                scope.traceParent(),
+                scope.traceState(),
+                others);
     }
 
     private static void addOfProtocol(FieldList headers, Kind kind, boolean expectsContinue) {

@@ -15,6 +15,7 @@ import io.doudou.http.filter.Decompression;
 import io.doudou.http.filter.Ranges;
 import io.doudou.http.filter.Scope;
 import io.doudou.http.filter.UploadFilter;
+import io.doudou.http.once.ArrivedKey;
 import io.doudou.http.overload.Gate;
 import io.doudou.http.overload.GateFilter;
 import io.doudou.http.text.HeaderNames;
@@ -112,7 +113,8 @@ public final class Filters {
             outer.add(filter.apply(route));
         }
         var inside = decompressed(route, BinaryBodies.around(route, around(inner, innermost)));
-        var handler = around(List.of(shedding(route), admission(route)), inside);
+        var keyed = route.isOnce() ? ArrivedKey.around(inside) : inside;
+        var handler = around(List.of(shedding(route), admission(route)), keyed);
         return around(outer, around(standard, catchingFailures(route, handler, this::instance)));
     }
 

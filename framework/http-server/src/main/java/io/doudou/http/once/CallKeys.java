@@ -2,7 +2,6 @@ package io.doudou.http.once;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
 import io.doudou.call.once.OnceKey;
 import io.doudou.codec.tree.Json;
@@ -45,18 +44,8 @@ final class CallKeys {
      */
     static Optional<OnceKey> of(OnceCall call) {
         return call.declaredKey()
-                .or(() -> header(call))
+                .or(() -> ArrivedKey.effective(call.request()))
                 .map(sent -> key(call, IdempotencyKey.parse(sent), Caller.current()));
-    }
-
-    private static Optional<String> header(OnceCall call) {
-        var values = call.request().headers().all(IdempotencyKey.HEADER);
-        if (values.size() > 1) {
-            throw IdempotencyKey.invalid("must appear only once");
-        }
-        // A service that passes its own caller's key on as metadata sends it with all its calls.
-        var inherited = CallScope.current().metadata().get(IdempotencyKey.HEADER);
-        return values.stream().filter(value -> !value.equals(inherited)).findFirst();
     }
 
     private static OnceKey key(OnceCall call, String id, Caller caller) {
