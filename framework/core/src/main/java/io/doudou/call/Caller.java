@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
  * The authenticated user or program (the principal) on whose behalf a call is made. Immutable, and
@@ -22,8 +23,10 @@ import java.util.Set;
 @Api
 public final class Caller {
 
+    private static final Function<String, Optional<Object>> NO_CLAIMS = _ -> Optional.empty();
+
     /** The anonymous caller. */
-    public static final Caller UNKNOWN = new Caller("", Set.of(), Map.of(), null, null);
+    public static final Caller UNKNOWN = new Caller("", Set.of(), Map.of(), NO_CLAIMS, null, null);
 
     /**
      * The program itself: the caller of jobs and event receivers. Calls to other services made as
@@ -37,11 +40,12 @@ public final class Caller {
      * learns these from the credentials. Copies, such as those of {@link #withRoles}, are not the
      * program.
      */
-    public static final Caller PROGRAM = new Caller("", Set.of(), Map.of(), null, null);
+    public static final Caller PROGRAM = new Caller("", Set.of(), Map.of(), NO_CLAIMS, null, null);
 
     private final String name;
     private final Set<String> roles;
     private final Map<String, Object> claims;
+    private final Function<String, Optional<Object>> further;
     private final @Nullable String authorization;
     private final @Nullable Instant expiry;
 
@@ -49,11 +53,13 @@ public final class Caller {
             String name,
             Set<String> roles,
             Map<String, Object> claims,
+            Function<String, Optional<Object>> further,
             @Nullable String authorization,
             @Nullable Instant expiry) {
         this.name = name;
         this.roles = roles;
         this.claims = claims;
+        this.further = further;
         this.authorization = authorization;
         this.expiry = expiry;
     }
@@ -67,7 +73,7 @@ public final class Caller {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("the name of a caller must not be empty");
         }
-        return new Caller(name, Set.of(), Map.of(), null, null);
+        return new Caller(name, Set.of(), Map.of(), NO_CLAIMS, null, null);
     }
 
     /**
@@ -85,11 +91,11 @@ public final class Caller {
 
     /** Returns a copy with exactly these roles. */
     public Caller withRoles(Set<String> others) {
-        return new Caller(name, Set.copyOf(others), claims, authorization, expiry);
+        return new Caller(name, Set.copyOf(others), claims, further, authorization, expiry);
     }
 
     /**
-     * Returns a copy with these claims.
+     * Returns a copy with exactly these claims.
      *
      * @param others strings, numbers, booleans, and lists and maps of these
      */
@@ -102,7 +108,15 @@ public final class Caller {
                         kept.put(key, value);
                     }
                 });
-        return new Caller(name, roles, Map.copyOf(kept), authorization, expiry);
+        return new Caller(name, roles, Map.copyOf(kept), NO_CLAIMS, authorization, expiry);
+    }
+
+    /**
+     * Returns a copy whose {@link #claim} looks up the names that {@link #claims} lacks. For a
+     * login that lists only some of its claims, as a browser session does.
+     */
+    public Caller withFurtherClaims(Function<String, Optional<Object>> lookUp) {
+        return new Caller(name, roles, claims, lookUp, authorization, expiry);
     }
 
     /**
@@ -110,7 +124,7 @@ public final class Caller {
      * behalf to the services that {@code GDD_LOGIN_FORWARD} allows.
      */
     public Caller withAuthorization(String value) {
-        return new Caller(name, roles, claims, value, expiry);
+        return new Caller(name, roles, claims, further, value, expiry);
     }
 
     /**
@@ -118,7 +132,7 @@ public final class Caller {
      * with the fault {@code token.expired}.
      */
     public Caller withExpiry(Instant end) {
-        return new Caller(name, roles, claims, authorization, end);
+        return new Caller(name, roles, claims, further, authorization, end);
     }
 
     /** The subject or user name; empty for the anonymous caller. */
@@ -144,9 +158,12 @@ public final class Caller {
         return claims;
     }
 
-    /** Returns a claim whose value is a string. */
+    /**
+     * Returns a claim as a string; empty only if the login does not have it. A number has its
+     * decimal digits, such as {@code 3}; a boolean, a list and a map are JSON.
+     */
     public Optional<String> claim(String key) {
-        return claims.get(key) instanceof String text ? Optional.of(text) : Optional.empty();
+        return Optional.ofNullable(claims.get(key)).or(() -> further.apply(key)).map(ClaimText::of);
     }
 
     /**
