@@ -21,16 +21,19 @@ final class AccessControl implements Feature {
     private final List<Option<?>> options;
     private final CallCredentials credentials;
     private final Launch launch;
+    private final LoginMark mark;
 
     private volatile Admission admission = Admission.open();
 
     /**
      * @param options those of the modules for which something is set
      */
-    AccessControl(List<Option<?>> options, CallCredentials credentials, Launch launch) {
+    AccessControl(
+            List<Option<?>> options, CallCredentials credentials, Launch launch, LoginMark mark) {
         this.options = options;
         this.credentials = credentials;
         this.launch = launch;
+        this.mark = mark;
     }
 
     void add(Authenticator authenticator) {
@@ -43,6 +46,9 @@ final class AccessControl implements Feature {
         var settings = plan.settings();
         if (authenticators.isEmpty()) {
             refuseIncompleteLogin(plan);
+        }
+        if (!plan.services().isEmpty() || plan.forwarding().isPresent()) {
+            credentials.expectCallers();
         }
         // A program that forwards may call any service, so no name in a list is suspicious.
         if (credentials.isEnabled() && plan.forwarding().isEmpty()) {
@@ -62,11 +68,12 @@ final class AccessControl implements Feature {
     }
 
     private void refuseIncompleteLogin(ServerPlan plan) {
-        LoginCheck.withoutLogin(plan.settings(), options, plan.services());
+        LoginCheck.withoutLogin(plan.settings(), options, mark, plan.services());
         if (plan.forwarding().isPresent()) {
             LoginCheck.withoutLogin(
                     plan.settings(),
                     options,
+                    mark,
                     () -> Optional.of("every public method without an access rule"));
         }
     }

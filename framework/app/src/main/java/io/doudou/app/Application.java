@@ -104,10 +104,12 @@ public final class Application implements AutoCloseable, ServiceClients {
                         : Connections.onBackbone(
                                 backbone, settings, plugins, protocols, random, ticker);
         observers.tracing().ifPresent(connections.clients().filters()::trace);
+        connections.clients().filters().limitCertificateTo(credentials::isOwnThread);
         this.lifecycle = new Lifecycle(connections.registry());
         this.host = Host.current(launch);
         this.resources = new ProgramResources(connections);
-        this.access = new AccessControl(plugins.optionsFor(settings), credentials, launch);
+        var mark = LoginMark.of(launch, backbone == null);
+        this.access = new AccessControl(plugins.optionsFor(settings), credentials, launch, mark);
         this.warmUp = new WarmUp(launch, resources, connections, plugins.managementExtensions());
         this.server =
                 new Server(
@@ -289,7 +291,7 @@ public final class Application implements AutoCloseable, ServiceClients {
 
     /** Only when it is needed, because calls without any filter are cheaper. */
     private void addCredentialsFilter() {
-        if (!credentials.isEnabled()) {
+        if (!credentials.setsHeaders()) {
             callFilter(credentials);
         }
     }

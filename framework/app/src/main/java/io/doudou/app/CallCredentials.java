@@ -5,6 +5,7 @@ import io.doudou.call.Caller;
 import io.doudou.http.AccessOptions;
 import io.doudou.http.Attempt;
 import io.doudou.http.CallFilter;
+import io.doudou.http.ClientOptions;
 import io.doudou.http.Routes;
 import io.doudou.http.client.Clients;
 import io.doudou.http.text.ServiceList;
@@ -21,7 +22,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * The one place that decides which credential an outgoing call carries. Thread-safe.
+ * Decides which credential an outgoing call carries. The clients apply the same rule to the
+ * certificate of their connections. Thread-safe.
  *
  * <p>The decision follows from the caller and the service, never from a missing token: a call has
  * the program's rights only if its caller is {@link Caller#PROGRAM}, or if a setting names the
@@ -37,6 +39,7 @@ final class CallCredentials implements CallFilter {
     private final Settings settings;
     private final Thread startThread;
     private final ServiceList fallback;
+    private final boolean hasCertificate;
     private final Set<String> clients = ConcurrentHashMap.newKeySet();
     private final Set<String> explained = ConcurrentHashMap.newKeySet();
 
@@ -44,6 +47,7 @@ final class CallCredentials implements CallFilter {
     private volatile @Nullable ProgramCredentials program;
     private volatile boolean hasLogin;
     private volatile boolean isChecked;
+    private volatile boolean hasCallers;
 
     /** What a call carries. */
     private enum Credential {
@@ -61,11 +65,27 @@ final class CallCredentials implements CallFilter {
         this.settings = settings;
         this.startThread = startThread;
         this.fallback = ServiceList.of(settings.get(AccessOptions.PROGRAM_FALLBACK));
+        this.hasCertificate = !settings.get(ClientOptions.OWN_CERTIFICATE).isEmpty();
     }
 
     /** Whether any call can have a credential. */
     boolean isEnabled() {
+        return hasCertificate || setsHeaders();
+    }
+
+    /** Whether calls need this filter. */
+    boolean setsHeaders() {
         return hasLogin || program != null;
+    }
+
+    /** Notes that the application serves or forwards requests. */
+    void expectCallers() {
+        hasCallers = true;
+    }
+
+    /** Whether the current thread does the program's own work while it has no caller. */
+    boolean isOwnThread() {
+        return !hasCallers || Thread.currentThread().equals(startThread);
     }
 
     /** Notes that the application authenticates its callers. */
@@ -82,7 +102,8 @@ final class CallCredentials implements CallFilter {
      */
     Caller caller() {
         var scope = CallScope.current();
-        return program != null && !scope.hasCaller() && Thread.currentThread().equals(startThread)
+        var hasCredential = program != null || hasCertificate;
+        return hasCredential && !scope.hasCaller() && Thread.currentThread().equals(startThread)
                 ? Caller.PROGRAM
                 : scope.caller();
     }

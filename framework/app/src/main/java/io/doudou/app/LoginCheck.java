@@ -11,7 +11,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Stops the start of a service that would be open although its settings ask for a login. */
+/**
+ * Stops the start of a service that would be open although its settings or classes ask for a login.
+ */
 final class LoginCheck {
 
     /**
@@ -31,6 +33,7 @@ final class LoginCheck {
                     "GDD_LOGIN_BROWSER",
                     "GDD_LOGIN_CERTIFICATES",
                     "GDD_LOGIN_KEY_SET",
+                    "GDD_LOGIN_INTERNAL_URL",
                     "GDD_LOGIN_SIGNING_KEYS",
                     "GDD_LOGIN_TOKEN_FILE",
                     "GDD_LOGIN_API_KEY_IN",
@@ -59,14 +62,21 @@ final class LoginCheck {
      * @throws IllegalArgumentException if a setting asks for a login, and a method without an
      *     access rule would be open
      */
-    static void withoutLogin(Settings settings, List<Option<?>> options, List<Routes> services) {
-        withoutLogin(settings, options, () -> firstOpen(services));
+    static void withoutLogin(
+            Settings settings, List<Option<?>> options, LoginMark mark, List<Routes> services) {
+        withoutLogin(settings, options, mark, () -> firstOpen(services));
     }
 
     /** As above, with a function that names the first method without an access rule. */
     static void withoutLogin(
-            Settings settings, List<Option<?>> options, Supplier<Optional<String>> firstOpen) {
+            Settings settings,
+            List<Option<?>> options,
+            LoginMark mark,
+            Supplier<Optional<String>> firstOpen) {
         var asking = request(settings, options);
+        if (asking.isEmpty() && mark.binds(settings)) {
+            asking = Optional.of("this program has the resource " + LoginMark.RESOURCE);
+        }
         if (asking.isEmpty() || settings.get(AccessOptions.DEFAULT) == Otherwise.ANYONE) {
             return;
         }

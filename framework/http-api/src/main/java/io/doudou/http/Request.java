@@ -2,6 +2,7 @@ package io.doudou.http;
 
 import io.doudou.api.Api;
 import io.doudou.api.Experimental;
+import io.doudou.http.text.CertificateMark;
 import io.doudou.http.text.HeaderSyntax;
 
 import org.jspecify.annotations.Nullable;
@@ -137,11 +138,22 @@ public record Request(
     /**
      * The certificate of the client, if it has shown one and {@code GDD_HTTP_TLS_CLIENT_TRUST} is
      * set. Empty when a filter has replaced the received headers by another implementation.
+     *
+     * <p>It tells which program has connected. That program may call for an anonymous user, so give
+     * rights only to the {@link #callerCertificate}.
      */
     public Optional<X509Certificate> clientCertificate() {
         return headers instanceof FieldList received
                 ? Optional.ofNullable(received.certificate())
                 : Optional.empty();
+    }
+
+    /**
+     * The {@link #clientCertificate}, if its owner is the caller. Empty if a service or a gateway
+     * makes the call for another caller.
+     */
+    public Optional<X509Certificate> callerCertificate() {
+        return clientCertificate().filter(_ -> CertificateMark.isCaller(FieldList.of(headers)));
     }
 
     /**

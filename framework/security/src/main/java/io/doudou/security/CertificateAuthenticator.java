@@ -21,7 +21,7 @@ import javax.naming.ldap.LdapName;
 /**
  * Authenticates programs by the certificate of their TLS connection, which the server has checked.
  * Their name is its first URI (such as that of SPIFFE), else its first DNS name, else the common
- * name. Immutable.
+ * name. A call that a program makes for another caller has no such login. Immutable.
  */
 final class CertificateAuthenticator implements Authenticator {
 
@@ -56,7 +56,7 @@ final class CertificateAuthenticator implements Authenticator {
 
     @Override
     public Optional<Caller> authenticate(Request request) {
-        return request.clientCertificate()
+        return request.callerCertificate()
                 .map(CertificateAuthenticator::name)
                 .filter(name -> !name.isEmpty())
                 .map(name -> Caller.named(name).withRoles(roles.getOrDefault(name, Set.of())));

@@ -22,11 +22,13 @@ import io.doudou.http.ServiceClient;
 import io.doudou.job.Job;
 import io.doudou.job.Schedule;
 import io.doudou.selector.Selection;
+import io.doudou.testkit.Certificate;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -38,6 +40,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -99,6 +102,11 @@ class RightsTest {
     private final Map<Target, Front> fronts = new EnumMap<>(Target.class);
     private final Application echo = services.plain(Map.of());
 
+    /** Both call a target over mutual TLS, which names its caller. */
+    private Front certified;
+
+    private Front certifiedWithoutLogin;
+
     /** The rule that the table checks. */
     private static String expected(Way way, Kind kind, Target target) {
         if (target == Target.FOREIGN) {
@@ -125,12 +133,34 @@ class RightsTest {
     }
 
     @BeforeAll
-    void start() throws Exception {
+    void start(@TempDir Path folder) throws Exception {
         echo.serve(Relay.target(RightsTest::received)).start();
         services.issuer().logsIn(USER, "librarian");
         for (var target : Target.values()) {
             fronts.put(target, new Front(target, logins(Map.of())));
         }
+        var tls = startWithMutualTls(folder);
+        certified = new Front(Target.CONFIGURED, logins(tls));
+        certifiedWithoutLogin = new Front(Target.FOREIGN, tls);
+    }
+
+    /** Starts a target that accepts tokens and certificates; returns the settings of a client. */
+    private Map<String, String> startWithMutualTls(Path folder) throws Exception {
+        var server = Certificate.make(folder, "ip:127.0.0.1");
+        var client = Certificate.client(folder, PROGRAM);
+        var target =
+                services.application(
+                        Map.of(
+                                "GDD_LOGIN_AUDIENCE", "library," + PROGRAM,
+                                "GDD_HTTP_TLS_CERTIFICATE", server.certificate().toString(),
+                                "GDD_HTTP_TLS_KEY", server.key().toString(),
+                                "GDD_HTTP_TLS_CLIENT_TRUST", client.certificate().toString()));
+        Relay.Work name = (_, _) -> Caller.current().isKnown() ? Caller.current().name() : NOBODY;
+        return Map.of(
+                "TARGET", target.serve(Relay.target(name)).start().address(),
+                "GDD_CLIENT_TRUST", server.certificate().toString(),
+                "GDD_CLIENT_TLS_CERTIFICATE", client.certificate().toString(),
+                "GDD_CLIENT_TLS_KEY", client.key().toString());
     }
 
     @AfterAll
@@ -150,6 +180,23 @@ class RightsTest {
         if (way != Way.JOB && way != Way.THREAD_OF_HANDLER) {
             assertThat(received).as("other metadata travels on").contains("tenant=city");
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aCertificateAddsNoRightsToThoseOfTheCaller(Way way) throws Exception {
+        for (var kind : Kind.values()) {
+            assertThat(certified.call(way, kind))
+                    .as(kind.name())
+                    .isEqualTo(expected(way, kind, Target.CONFIGURED));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aServiceWithoutALoginLendsItsCertificateToNoCaller(Way way) throws Exception {
+        assertThat(certifiedWithoutLogin.call(way, Kind.TOKEN))
+                .isEqualTo(expected(way, Kind.ANONYMOUS, Target.CONFIGURED));
     }
 
     @ParameterizedTest
@@ -379,7 +426,7 @@ class RightsTest {
         Front(Target target, Map<String, String> logins) {
             var settings = new HashMap<>(logins);
             if (target != Target.REGISTRY) {
-                settings.put("TARGET", echo.address());
+                settings.putIfAbsent("TARGET", echo.address());
             }
             if (target == Target.CONFIGURED) {
                 settings.put("GDD_LOGIN_FORWARD", "target");
@@ -387,7 +434,7 @@ class RightsTest {
             app = services.plain(settings);
             // With a selection, calls go through the registry even to a service of this process.
             next = app.client("target", Selection.ANY);
-            if (!logins.isEmpty()) {
+            if (logins.containsKey("GDD_LOGIN_ISSUER")) {
                 app.authenticate(Front::sessionWithoutToken).serve(Greeter.routes());
             }
             app.serve(Relay.routes("front", this::handle));

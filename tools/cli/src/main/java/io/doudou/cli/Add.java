@@ -6,6 +6,7 @@ import io.doudou.cli.project.ApiModule;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.SystemFolder;
+import io.doudou.cli.scaffold.LoginMark;
 import io.doudou.cli.shell.Terminal;
 
 import picocli.CommandLine.Command;
@@ -40,6 +41,8 @@ import java.util.stream.Stream;
             ""
         })
 final class Add implements Callable<Integer> {
+
+    private static final List<String> LOGINS = List.of("login", "users");
 
     private final CommandContext context;
     private final Terminal terminal;
@@ -91,6 +94,9 @@ final class Add implements Callable<Integer> {
             var project = project(features);
             ApiModule.around(context.folder()).ifPresent(api -> explain(api, project));
             new Addition(project, terminal).add(features);
+            if (features.stream().anyMatch(it -> LOGINS.contains(it.name()))) {
+                LoginMark.addTo(project.runnableOrOnlyModule().folder(), project.home(), terminal);
+            }
             features.forEach(feature -> showSteps(feature, feature.steps()));
         }
     }

@@ -6,6 +6,7 @@ import io.doudou.cli.feature.Variable;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.SystemFolder;
+import io.doudou.cli.scaffold.LoginMark;
 import io.doudou.cli.scaffold.SystemMember;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.option.SettingsFiles;
@@ -44,6 +45,9 @@ final class SystemAddition {
         } else {
             atRoot().add(List.of(feature));
         }
+        if (feature.name().equals("login")) {
+            LoginMark.addToAll(system, terminal);
+        }
         return feature.steps();
     }
 
@@ -81,6 +85,7 @@ final class SystemAddition {
         atRoot().add(
                         List.of(),
                         login(SettingsFiles.variables(settings).getOrDefault("GDD_PORT", "6060")));
+        LoginMark.addToAll(system, terminal);
         return List.of(
                 "Every method without @PermitAll now needs a token. Anyone can register.",
                 "Start doudou run, and send a name and a password to POST /accounts, then to POST"

@@ -3,6 +3,7 @@ package io.doudou.cli;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Installation;
+import io.doudou.cli.scaffold.LoginMark;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.cli.upgrade.Findings;
 import io.doudou.cli.upgrade.UpgradePlan;
@@ -68,8 +69,10 @@ final class Upgrade implements Callable<Integer> {
             checkWritable(plan);
             Installation.addLibraries();
         }
+        var lacksMark = LoginMark.upgrade(plan.root(), isCheck, terminal);
         if (plan.files().isEmpty()) {
-            return reportUnchanged(plan, findings);
+            var status = reportUnchanged(plan, findings);
+            return lacksMark ? Failure.FAILED : status;
         }
         if (!isCheck) {
             for (var result : plan.outdated()) {

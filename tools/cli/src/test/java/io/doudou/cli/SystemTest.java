@@ -21,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.StringWriter;
@@ -42,6 +44,45 @@ class SystemTest {
     @BeforeEach
     void chooseFolder(@TempDir Path folder) throws IOException {
         root = Files.createDirectory(folder.toRealPath().resolve("shop"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"users", "login"})
+    void theClassesOfEveryProgramSayThatItNeedsALogin(String feature) {
+        createSystem();
+        assertThat(loginMark("orders")).doesNotExist();
+
+        doudou("", "add " + feature);
+        doudou("", "svc init gateway --gateway");
+        doudou("", "svc init payments");
+
+        for (var program : List.of("orders", "catalog", "gateway", "payments")) {
+            assertThat(loginMark(program)).exists();
+        }
+        assertThat(loginMark("orders-api")).as("its callers may be open").doesNotExist();
+    }
+
+    @Test
+    void anUpgradeMarksTheProgramsOfACloneWithALogin() throws IOException {
+        createSystem();
+        doudou("", "upgrade --keep-defaults");
+        assertThat(loginMark("orders")).doesNotExist();
+        Files.delete(root.resolve(".env"));
+        Files.writeString(root.resolve(".env.example"), "GDD_LOGIN_ISSUER=http://accounts:6064\n");
+
+        var check = CommandRun.of(new RepositoryShell(root), root, "upgrade", "--check");
+        assertThat(check.status()).isOne();
+        assertThat(check.output()).contains("needs-login");
+        assertThat(loginMark("orders")).doesNotExist();
+        doudou("", "upgrade --keep-defaults");
+
+        assertThat(loginMark("orders")).exists();
+        assertThat(loginMark("catalog")).exists();
+        assertThat(doudou("", "upgrade --check")).doesNotContain("needs-login");
+    }
+
+    private Path loginMark(String module) {
+        return root.resolve(module, "src/main/resources/META-INF/doudou/needs-login");
     }
 
     @Test

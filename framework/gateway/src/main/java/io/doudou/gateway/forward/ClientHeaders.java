@@ -5,6 +5,7 @@ import io.doudou.codec.layout.Layout;
 import io.doudou.fault.Fault;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.text.AddressRanges;
+import io.doudou.http.text.CertificateMark;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.HeaderSyntax;
 import io.doudou.http.wire.ScopeHeaders;
@@ -83,6 +84,7 @@ record ClientHeaders(AddressRanges trusted, Set<String> proxyBaggage, Warnings w
 
     /** Cleans the headers of a request from this peer. */
     void clean(HeaderList headers, String peer) {
+        var isCertificateCaller = CertificateMark.isCaller(headers);
         HopByHop.removeNamed(headers);
         var baggage = believedBaggage(headers, peer);
         var cookies = 0;
@@ -103,6 +105,10 @@ record ClientHeaders(AddressRanges trusted, Set<String> proxyBaggage, Warnings w
             } else if (name.equalsIgnoreCase(HeaderNames.COOKIE)) {
                 cookies++;
             }
+        }
+        if (!isCertificateCaller) {
+            // It only takes rights away, and the gateway's own login needs it.
+            CertificateMark.withhold(headers);
         }
         if (!baggage.isEmpty()) {
             headers.set(ScopeHeaders.BAGGAGE, ScopeHeaders.baggage(baggage));

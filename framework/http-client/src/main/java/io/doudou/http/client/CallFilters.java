@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
@@ -26,10 +27,20 @@ public final class CallFilters {
 
     private final List<CallFilter> list = new CopyOnWriteArrayList<>();
     private final TraceStart traceStart;
+    private final CertificateLogin certificate;
     private volatile @Nullable Tracing tracing;
 
-    CallFilters(TraceStart traceStart) {
+    CallFilters(TraceStart traceStart, CertificateLogin certificate) {
         this.traceStart = traceStart;
+        this.certificate = certificate;
+    }
+
+    /**
+     * Limits the threads without a caller on which the client certificate logs in. By default it
+     * does on all, as in a program that has no callers.
+     */
+    public void limitCertificateTo(BooleanSupplier isOwnThread) {
+        certificate.limitTo(isOwnThread);
     }
 
     /** Adds a filter inside of the present ones. */
@@ -52,7 +63,8 @@ public final class CallFilters {
             Node node,
             int number,
             Outgoing request,
-            Function<Outgoing, NodeResponse> send) {
+            Function<Outgoing, NodeResponse> transport) {
+        var send = certificate.ofCall(service, transport);
         var recorder = tracing;
         if (recorder == null && list.isEmpty()) {
             return send.apply(traceStart.applyTo(request));
@@ -75,7 +87,8 @@ public final class CallFilters {
             int number,
             Outgoing request,
             RelayedProtocol protocol,
-            Function<Outgoing, NodeResponse> send) {
+            Function<Outgoing, NodeResponse> transport) {
+        var send = certificate.ofRelay(service, transport);
         var recorder = tracing;
         if (recorder == null) {
             return send.apply(traceStart.applyTo(request));

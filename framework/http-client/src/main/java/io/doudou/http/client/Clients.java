@@ -119,7 +119,8 @@ public final class Clients implements AutoCloseable {
         this.codecs = codecs;
         this.defaultCodec = settings.get(ClientOptions.RPC_CODEC);
         this.random = random;
-        this.filters = new CallFilters(new TraceStart(settings, random));
+        this.filters =
+                new CallFilters(new TraceStart(settings, random), new CertificateLogin(settings));
         this.ticker = ticker;
         this.workers = new Workers(ticker);
         this.proxies = new ForwardProxies(settings);

@@ -231,7 +231,10 @@ class SlowStartTest {
 
     private BalancedClient client(Balancing balancing) {
         var random = new Random(1);
-        var filters = new CallFilters(new TraceStart(Settings.none(), random));
+        var filters =
+                new CallFilters(
+                        new TraceStart(Settings.none(), random),
+                        new CertificateLogin(Settings.none()));
         var retries = new RetryRules(1, Duration.ZERO, Duration.ZERO, random);
         return new BalancedClient(nodes.peers, balancing, filters, retries, Duration.ZERO, clock);
     }

@@ -90,7 +90,7 @@ public final class Features {
                                     "GDD_LOGIN_AUDIENCE=PROJECT")
                             .then(
                                     "Set GDD_LOGIN_ISSUER and GDD_LOGIN_AUDIENCE in .env. Until"
-                                            + " then, nobody has to log in.",
+                                            + " then, the service refuses to start.",
                                     "Mark the methods that stay open with @PermitAll."),
                     Feature.of(
                                     "users passwords",

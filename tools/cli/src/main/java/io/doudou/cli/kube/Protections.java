@@ -51,6 +51,7 @@ final class Protections {
     private static final List<String> OPTIONAL =
             List.of(
                     "GDD_LOGIN_ID_TOKENS",
+                    "GDD_LOGIN_INTERNAL_URL",
                     "GDD_LOGIN_KEY_SET",
                     "GDD_LOGIN_NAME",
                     "GDD_LOGIN_PROGRAM_FALLBACK",

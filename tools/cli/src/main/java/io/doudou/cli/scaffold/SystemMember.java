@@ -96,6 +96,7 @@ public final class SystemMember {
                         hasDatabase ? List.of(ownApi, DATA) : List.of(ownApi));
         addModule(api, code(skeleton, "api/"), skeleton.listing("member-api-index").files());
         addModule(name, code(skeleton, "service/"), program);
+        LoginMark.addToMember(system, system.root().resolve(name), terminal);
     }
 
     public void addGateway() throws IOException {
@@ -106,6 +107,7 @@ public final class SystemMember {
                         Skeleton.part("member-gateway-env"),
                         List.of(Library.module("gateway")));
         addModule(name, code(skeleton().listing("gateway-index"), ""), program);
+        LoginMark.addToMember(system, system.root().resolve(name), terminal);
     }
 
     /** Adds the service that stores users and signs their tokens. Its key is left empty. */
