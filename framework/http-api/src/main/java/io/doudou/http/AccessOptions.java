@@ -39,7 +39,8 @@ public final class AccessOptions {
 
     /**
      * The rate limit per client address, counted on each node: {@code 600/m} or {@code 5/10s}.
-     * Applied to services before authentication, so it slows password guessing. Empty: no limit.
+     * Applied to services before authentication, so it slows password guessing. Set it at the
+     * gateway: all calls of another service have that node's address. Empty: no limit.
      */
     public static final Option<String> RATE_ADDRESS = rate("GDD_RATE_ADDRESS");
 
