@@ -88,7 +88,8 @@ module io.doudou.core {
             io.doudou.http.server,
             io.doudou.kubernetes,
             io.doudou.management,
-            io.doudou.nats;
+            io.doudou.nats,
+            io.doudou.security;
     exports io.doudou.selector;
     exports io.doudou.service;
     exports io.doudou.stream;

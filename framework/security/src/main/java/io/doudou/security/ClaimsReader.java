@@ -49,16 +49,17 @@ record ClaimsReader(List<String> nameClaims, List<String> roleClaims) {
         return List.copyOf(roles);
     }
 
-    /** A claim whose whole name has dots, such as an address, is preferred to a nested one. */
+    /** A name at any level may have dots itself, as an address has. The longest is preferred. */
     private static Optional<Object> find(Map<?, ?> claims, String path) {
-        var whole = claims.get(path);
-        var dot = path.indexOf('.');
-        if (whole != null || dot < 0) {
-            return Optional.ofNullable(whole);
+        Optional<Object> found = Optional.ofNullable(claims.get(path));
+        int dot = path.lastIndexOf('.');
+        while (found.isEmpty() && dot >= 0) {
+            if (claims.get(path.substring(0, dot)) instanceof Map<?, ?> inner) {
+                found = find(inner, path.substring(dot + 1));
+            }
+            dot = path.lastIndexOf('.', dot - 1);
         }
-        return claims.get(path.substring(0, dot)) instanceof Map<?, ?> inner
-                ? find(inner, path.substring(dot + 1))
-                : Optional.empty();
+        return found;
     }
 
     private static void addRoles(Optional<Object> claim, Set<String> roles) {

@@ -9,6 +9,8 @@ import io.doudou.security.TokenVerifier.Verified;
 import io.doudou.time.Ticker;
 
 import java.io.IOException;
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
@@ -21,6 +23,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The issuer's side of a browser session: OpenID Connect's authorization code flow with PKCE (RFC
@@ -28,9 +31,7 @@ import java.util.UUID;
  */
 final class CodeFlow {
 
-    /** The claims that identify the user, or that pages show; all would not fit into a cookie. */
-    private static final List<String> KEPT_CLAIMS =
-            List.of("iss", "sub", "tid", "name", "email", "email_verified", "preferred_username");
+    private static final Logger LOG = System.getLogger(BrowserSessions.class.getName());
 
     /** A longer ID token does not fit into the URL of a logout. */
     private static final int HINT_CHARS_MAX = 6000;
@@ -44,6 +45,7 @@ final class CodeFlow {
     private final TokenVerifier verifier;
     private final CallerNames names;
     private final Ticker ticker;
+    private final AtomicBoolean hasExplained = new AtomicBoolean();
 
     CodeFlow(Settings settings, Issuer issuer, Ticker ticker) {
         this.issuer = issuer;
@@ -224,7 +226,7 @@ final class CodeFlow {
             claims.remove("email_verified");
         }
         claims.putAll(identity.claims());
-        claims.keySet().retainAll(KEPT_CLAIMS);
+        claims.keySet().retainAll(Session.KEPT_CLAIMS);
         return new Session.User(
                 names.qualified(issuer, identity.name()),
                 identity.roles(),
@@ -237,11 +239,28 @@ final class CodeFlow {
      * that of the ID token, because Okta writes the same user differently in the two.
      */
     private Optional<Verified> access(Map<String, Object> response) throws IOException {
+        SignedJWT token;
         try {
-            return Optional.of(
-                    verifier.accessToken(SignedJWT.parse(text(response, "access_token"))));
-        } catch (ParseException | Fault forOthers) {
+            token = SignedJWT.parse(text(response, "access_token"));
+        } catch (ParseException opaque) {
+            explainOnce(Level.INFO, "it is not a signed JWT");
             return Optional.empty();
+        }
+        try {
+            return Optional.of(verifier.accessToken(token));
+        } catch (Fault forOthers) {
+            explainOnce(Level.WARNING, verifier.explain(token, forOthers));
+            return Optional.empty();
+        }
+    }
+
+    private void explainOnce(Level level, String reason) {
+        if (!hasExplained.getAndSet(true)) {
+            LOG.log(
+                    level,
+                    "the access token of a browser login is not passed on, so other services see an"
+                            + " anonymous caller: {0}",
+                    reason);
         }
     }
 

@@ -14,6 +14,7 @@ final class IdleSettings {
             List.of(
                     LoginOptions.AUDIENCE,
                     LoginOptions.KEY_SET,
+                    LoginOptions.INTERNAL_URL,
                     LoginOptions.ROLES,
                     LoginOptions.NAME,
                     LoginOptions.TENANTS,

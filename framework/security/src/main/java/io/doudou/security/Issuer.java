@@ -61,6 +61,7 @@ final class Issuer implements Resource, Warmable {
     private final String label;
     private final IssuerNames names;
     private final String url;
+    private final IssuerAddresses addresses;
     private final String keysUrl;
     private final String tokenFile;
 
@@ -84,6 +85,7 @@ final class Issuer implements Resource, Warmable {
         this.label = label;
         this.names = IssuerNames.of(settings);
         this.url = names.url();
+        this.addresses = IssuerAddresses.of(url, settings);
         this.keysUrl = settings.get(LoginOptions.KEY_SET);
         this.tokenFile = settings.get(LoginOptions.TOKEN_FILE);
         this.ownKeys =
@@ -169,7 +171,7 @@ final class Issuer implements Resource, Warmable {
     /** The address of an endpoint in the discovery document, such as {@code token_endpoint}. */
     String endpoint(String name) throws IOException {
         if (discovery().get(name) instanceof String address) {
-            return address;
+            return addresses.endpoint(name, address);
         }
         throw new IOException("the discovery document of " + url + " has no " + name);
     }
@@ -177,7 +179,7 @@ final class Issuer implements Resource, Warmable {
     /** Like {@link #endpoint}, for one that an issuer need not have. */
     Optional<String> optionalEndpoint(String name) throws IOException {
         return discovery().get(name) instanceof String address
-                ? Optional.of(address)
+                ? Optional.of(addresses.endpoint(name, address))
                 : Optional.empty();
     }
 
@@ -326,8 +328,8 @@ final class Issuer implements Resource, Warmable {
     private Map<String, Object> discovery() throws IOException {
         var document = discovery;
         if (document == null) {
-            var address = url.replaceFirst("/$", "") + "/.well-known/openid-configuration";
-            document = get(address);
+            var address = addresses.discovery();
+            document = discover(address);
             if (!names.discovered().equals(document.get("issuer"))) {
                 throw new IOException(
                         "%s is about the issuer \"%s\", but %s is \"%s\""
@@ -340,6 +342,23 @@ final class Issuer implements Resource, Warmable {
             discovery = document;
         }
         return document;
+    }
+
+    /** A key set at another address suggests that this program cannot reach the public one. */
+    private Map<String, Object> discover(String address) throws IOException {
+        try {
+            return get(address);
+        } catch (IOException failure) {
+            if (failure instanceof InterruptedIOException
+                    || keysUrl.isEmpty()
+                    || !address.startsWith(addresses.outer())) {
+                throw failure;
+            }
+            throw new IOException(
+                    "%s; if this program reaches the issuer at another address, set %s"
+                            .formatted(failure.getMessage(), LoginOptions.INTERNAL_URL.key()),
+                    failure);
+        }
     }
 
     /** Fails only until the keys are first fetched; optional, as only tokens depend on them. */

@@ -101,16 +101,18 @@ public final class LoginExtension implements Extension {
     /** The keys come from the issuer, too, so plain HTTP is safe only on this machine. */
     private static void warnOfPlainText(Option<String> source, Settings settings) {
         var issuer = settings.get(LoginOptions.ISSUER);
+        var internal = settings.get(LoginOptions.INTERNAL_URL);
+        var address = internal.isEmpty() ? issuer : internal;
         var isOnlyAName =
                 LOCAL.matcher(settings.get(LoginOptions.KEY_SET)).lookingAt()
                         && settings.get(LoginOptions.CLIENT_ID).isEmpty();
-        if (!isOnlyAName && issuer.startsWith("http://") && !LOCAL.matcher(issuer).lookingAt()) {
+        if (!isOnlyAName && address.startsWith("http://") && !LOCAL.matcher(address).lookingAt()) {
             LOG.log(
                     Level.WARNING,
                     "{0} is {1}: over http, an attacker on the network can replace the signing"
                             + " keys; use https",
-                    source.key(),
-                    issuer);
+                    (internal.isEmpty() ? source : LoginOptions.INTERNAL_URL).key(),
+                    address);
         }
     }
 }

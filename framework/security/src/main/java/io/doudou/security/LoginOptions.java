@@ -33,6 +33,17 @@ public final class LoginOptions {
     public static final Option<String> KEY_SET = Option.text("GDD_LOGIN_KEY_SET", "");
 
     /**
+     * The URL under which this program reaches {@link #ISSUER}, if it cannot reach the public one:
+     * {@code http://keycloak:8080/realms/city}. It is used for discovery, keys and token requests;
+     * browsers still go to the public URL.
+     */
+    public static final Option<String> INTERNAL_URL =
+            Option.text("GDD_LOGIN_INTERNAL_URL", "")
+                    .where(
+                            text -> text.isEmpty() || text.matches("https?://[^?#\\s]+"),
+                            "an address such as http://keycloak:8080/realms/city");
+
+    /**
      * Makes this service the issuer of {@link #ISSUER}: private RSA keys in PKCS #8, as PEM or
      * Base64, separated by commas and the same on all nodes. The first signs tokens; all are
      * published and accepted.
@@ -42,7 +53,8 @@ public final class LoginOptions {
 
     /**
      * The claims with the roles of a caller, separated by commas; a dot selects a nested claim.
-     * Their values are lists, or texts with spaces between the roles.
+     * Their values are lists, or texts with spaces between the roles. With the defaults of 0.5.0,
+     * {@code groups} counts only if this setting is given.
      */
     public static final Option<String> ROLES =
             Option.text("GDD_LOGIN_ROLES", "roles,groups,realm_access.roles");
@@ -187,6 +199,7 @@ public final class LoginOptions {
                     ISSUER,
                     AUDIENCE,
                     KEY_SET,
+                    INTERNAL_URL,
                     SIGNING_KEYS,
                     ROLES,
                     NAME,

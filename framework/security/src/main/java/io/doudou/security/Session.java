@@ -1,11 +1,15 @@
 package io.doudou.security;
 
+import com.nimbusds.jwt.SignedJWT;
+
 import io.doudou.call.Caller;
 
+import java.text.ParseException;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -17,6 +21,10 @@ import java.util.stream.Stream;
  * @param end when the user has to log in again at the latest
  */
 record Session(String id, int refreshes, Instant end, User user, Tokens tokens) {
+
+    /** The claims that identify the user, or that pages show; all would not fit into a cookie. */
+    static final List<String> KEPT_CLAIMS =
+            List.of("iss", "sub", "tid", "name", "email", "email_verified", "preferred_username");
 
     /**
      * The user, as the last ID token described them.
@@ -60,9 +68,28 @@ record Session(String id, int refreshes, Instant end, User user, Tokens tokens) 
                 Caller.named(user.name())
                         .withRoles(Set.copyOf(roles()))
                         .withClaims(claims)
+                        .withFurtherClaims(this::claimOfTokens)
                         .withExpiry(expiry);
         return tokens.access().isEmpty()
                 ? caller
                 : caller.withAuthorization("Bearer " + tokens.access());
+    }
+
+    /** Both were verified when they were received. The access token is the more recent one. */
+    private Optional<Object> claimOfTokens(String name) {
+        return KEPT_CLAIMS.contains(name)
+                ? Optional.empty()
+                : claim(tokens.access(), name).or(() -> claim(user.idToken(), name));
+    }
+
+    private static Optional<Object> claim(String token, String name) {
+        try {
+            return token.isEmpty()
+                    ? Optional.empty()
+                    : Optional.ofNullable(
+                            SignedJWT.parse(token).getJWTClaimsSet().toJSONObject().get(name));
+        } catch (ParseException impossible) {
+            throw new IllegalStateException("a session holds a malformed token", impossible);
+        }
     }
 }

@@ -21,6 +21,7 @@ import io.doudou.time.Ticker;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.text.ParseException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -56,6 +57,7 @@ final class TokenVerifier {
     private final String clientId;
     private final List<String> idTokenCallers;
     private final ClaimsReader reader;
+    private final GroupRoles roles;
     private final AtomicBoolean hasSeenBoundToken = new AtomicBoolean();
     private final DefaultJWTProcessor<SecurityContext> processor = new DefaultJWTProcessor<>();
 
@@ -68,6 +70,7 @@ final class TokenVerifier {
         this.clientId = settings.get(LoginOptions.CLIENT_ID);
         this.idTokenCallers = LoginOptions.parts(settings.get(LoginOptions.ID_TOKENS));
         this.reader = ClaimsReader.of(settings);
+        this.roles = new GroupRoles(settings);
         if (audience.isEmpty()) {
             throw new IllegalArgumentException(
                     "%s must be set together with %s, or tokens for other services would be accepted"
@@ -138,6 +141,21 @@ final class TokenVerifier {
         return content(verified);
     }
 
+    /** Why {@link #accessToken} has refused a token that came from the issuer itself. */
+    String explain(SignedJWT token, Fault refusal) {
+        try {
+            var named = audience(token.getJWTClaimsSet());
+            if (Collections.disjoint(named, audience)) {
+                return ("its audience is %s, but %s is %s; let the issuer add that name, in"
+                                + " Keycloak with an Audience mapper")
+                        .formatted(named, LoginOptions.AUDIENCE.key(), String.join(",", audience));
+            }
+            return "it is refused as " + refusal.code() + "; the log level DEBUG says why";
+        } catch (ParseException malformed) {
+            return "its claims are malformed";
+        }
+    }
+
     /** The refusal of a token; the reason is for the operator, and quotes nothing of the token. */
     static Fault invalid(String reason) {
         LOG.log(Level.DEBUG, "a token is refused: {0}", reason);
@@ -192,7 +210,7 @@ final class TokenVerifier {
         var tenant = issuer.names().tenant(claims).map(id -> id + ":").orElse("");
         return new Verified(
                 tenant + reader.name(claims),
-                reader.roles(claims),
+                roles.roles(claims),
                 claims,
                 verified.getExpirationTime().toInstant());
     }

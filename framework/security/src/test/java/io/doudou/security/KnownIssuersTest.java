@@ -56,6 +56,11 @@ class KnownIssuersTest {
                         KEYCLOAK + " ROLES=resource_access.library.roles",
                         "'typ':'Bearer','resource_access':{'library':{'roles':['r']}}",
                         "ada [r]"),
+                row(
+                        "Keycloak, a client with dots",
+                        KEYCLOAK + " ROLES=resource_access.shop.example.com.roles",
+                        "'typ':'Bearer','resource_access':{'shop':{},'shop.example.com':{'roles':['r']}}",
+                        "ada [r]"),
                 row("Keycloak, ID token", KEYCLOAK, "'typ':'ID','azp':'library'", REFUSED),
                 row("Keycloak, logout token", KEYCLOAK, "'typ':'Logout'", REFUSED),
                 row("Entra, user", ENTRA, v2 + "'oid':'o','azp':'c','scp':'a b'", "o [a, b]"),

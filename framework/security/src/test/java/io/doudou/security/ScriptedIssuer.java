@@ -49,6 +49,9 @@ final class ScriptedIssuer implements AutoCloseable {
     /** The issuer in the discovery document; empty: its own address. */
     volatile String discovered = "";
 
+    /** The address in its documents and tokens, as behind a proxy; empty: its own. */
+    volatile String publicUrl = "";
+
     /** The issuer for which the key set reserves the key; empty: none. */
     volatile String keyIssuer = "";
 
@@ -147,7 +150,8 @@ final class ScriptedIssuer implements AutoCloseable {
 
     private void handle(HttpExchange exchange) throws IOException {
         var path = exchange.getRequestURI().getPath();
-        var base = url() + path.replace(DISCOVERY, "").replaceFirst("/(token|keys)$", "");
+        var origin = publicUrl.isEmpty() ? url() : publicUrl;
+        var base = origin + path.replace(DISCOVERY, "").replaceFirst("/(token|keys)$", "");
         var form = form(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
         var login = exchange.getRequestHeaders().getFirst("Authorization");
         if (timesOut) {

@@ -67,6 +67,61 @@ class SessionsTest {
     }
 
     @Test
+    void aClaimOfEitherTokenIsNotAbsentInASession() throws Exception {
+        issuer.idClaims = "{'sub':'ada','aud':'library','branch':7,'email':'new@city.example'}";
+        issuer.accessClaims = "{'sub':'ada','aud':'library','restaurant':3,'email_verified':true}";
+        var node = logIn(node());
+
+        assertThat(fetch(node, "/claim?restaurant").body()).isEqualTo("3");
+        assertThat(fetch(node, "/claim?branch").body()).isEqualTo("7");
+        assertThat(fetch(node, "/claim?other").body()).isEqualTo("none");
+        assertThat(fetch(node, "/claim?email_verified").body())
+                .as("is about another address")
+                .isEqualTo("none");
+    }
+
+    @Test
+    void theLogSaysOnceWhyTheAccessTokenIsNotPassedOn() throws Exception {
+        issuer.accessClaims = "{'sub':'ada','aud':'account'}";
+        try (var log = new Warnings(BrowserSessions.class)) {
+            var node = logIn(node());
+            jar.clear();
+            logIn(node);
+
+            assertThat(log.lines())
+                    .singleElement()
+                    .asString()
+                    .contains("[account]", "GDD_LOGIN_AUDIENCE", "Audience mapper");
+        }
+    }
+
+    @Test
+    void onlyTheBrowserNeedsThePublicAddressOfTheIssuer() throws Exception {
+        issuer.publicUrl = "http://127.0.0.1:" + FreePort.find();
+        issuer.firstSeconds = EXPIRED;
+        var node =
+                node(
+                        "GDD_LOGIN_ISSUER",
+                        issuer.publicUrl + "/realms/city",
+                        "GDD_LOGIN_INTERNAL_URL",
+                        issuer.url() + "/realms/city/");
+
+        var loginPage = location(open(node.address() + "/who"));
+        assertThat(loginPage).startsWith(issuer.publicUrl + "/realms/city/authorize?");
+        open(location(open(loginPage.replace(issuer.publicUrl, issuer.url()))));
+
+        assertThat(fetch(node, "/token").body()).startsWith("Bearer ey");
+        assertThat(issuer.refreshRequests).hasValue(1);
+        assertThat(Caller.PROGRAM.<String, RuntimeException>call(() -> whoInProcess(node)))
+                .as("with the program's token")
+                .isEqualTo("ada []");
+    }
+
+    private static String whoInProcess(Application node) {
+        return node.client("who").text(Call.of("Who", "GET", "/who"));
+    }
+
+    @Test
     void parallelAndLateRequestsShareOneRefresh() throws Exception {
         issuer.firstSeconds = EXPIRED;
         var request = request(logIn(node()).address() + "/token", "*/*");

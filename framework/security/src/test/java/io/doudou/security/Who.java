@@ -27,6 +27,11 @@ final class Who {
                 .route(page("Home", "/", _ -> text(nameAndRoles())))
                 .route(page("Who", "/who", _ -> text(nameAndRoles())))
                 .route(page("Email", "/email", _ -> text(caller().claim("email").orElse("none"))))
+                .route(
+                        page(
+                                "Claim",
+                                "/claim",
+                                it -> text(caller().claim(it.query()).orElse("none"))))
                 .route(page("Token", "/token", _ -> text(caller().authorization().orElse("none"))))
                 .route(page("Feed", "/feed", Who::feed).producing(MediaType.ITEMS))
                 .route(page("Missing", "/missing", _ -> missing()));
