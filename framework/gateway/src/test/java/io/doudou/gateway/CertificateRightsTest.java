@@ -265,7 +265,8 @@ class CertificateRightsTest {
         }
 
         @Override
-        public Source<Visit> visits(Source<Visit> ignored) {
+        public Source<Visit> visits(Source<Visit> sent) {
+            sent.forEach(visit -> assertThat(visit).isEqualTo(ANONYMOUS));
             return Source.of(List.of(visit()));
         }
 

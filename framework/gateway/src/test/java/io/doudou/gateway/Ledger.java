@@ -24,7 +24,7 @@ public interface Ledger {
 
     @Public
     @PermitAll
-    Source<Visit> visits(Source<Visit> ignored);
+    Source<Visit> visits(Source<Visit> sent);
 
     @Public
     @Authenticated
