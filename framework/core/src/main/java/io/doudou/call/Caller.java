@@ -23,10 +23,8 @@ import java.util.function.Function;
 @Api
 public final class Caller {
 
-    private static final Function<String, Optional<Object>> NO_CLAIMS = _ -> Optional.empty();
-
     /** The anonymous caller. */
-    public static final Caller UNKNOWN = new Caller("", Set.of(), Map.of(), NO_CLAIMS, null, null);
+    public static final Caller UNKNOWN = new Caller("", Set.of(), Map.of(), null, null, null);
 
     /**
      * The program itself: the caller of jobs and event receivers. Calls to other services made as
@@ -40,12 +38,12 @@ public final class Caller {
      * learns these from the credentials. Copies, such as those of {@link #withRoles}, are not the
      * program.
      */
-    public static final Caller PROGRAM = new Caller("", Set.of(), Map.of(), NO_CLAIMS, null, null);
+    public static final Caller PROGRAM = new Caller("", Set.of(), Map.of(), null, null, null);
 
     private final String name;
     private final Set<String> roles;
     private final Map<String, Object> claims;
-    private final Function<String, Optional<Object>> further;
+    private final @Nullable Function<String, Optional<Object>> further;
     private final @Nullable String authorization;
     private final @Nullable Instant expiry;
 
@@ -53,7 +51,7 @@ public final class Caller {
             String name,
             Set<String> roles,
             Map<String, Object> claims,
-            Function<String, Optional<Object>> further,
+            @Nullable Function<String, Optional<Object>> further,
             @Nullable String authorization,
             @Nullable Instant expiry) {
         this.name = name;
@@ -73,7 +71,7 @@ public final class Caller {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("the name of a caller must not be empty");
         }
-        return new Caller(name, Set.of(), Map.of(), NO_CLAIMS, null, null);
+        return new Caller(name, Set.of(), Map.of(), null, null, null);
     }
 
     /**
@@ -108,7 +106,7 @@ public final class Caller {
                         kept.put(key, value);
                     }
                 });
-        return new Caller(name, roles, Map.copyOf(kept), NO_CLAIMS, authorization, expiry);
+        return new Caller(name, roles, Map.copyOf(kept), null, authorization, expiry);
     }
 
     /**
@@ -163,7 +161,9 @@ public final class Caller {
      * decimal digits, such as {@code 3}; a boolean, a list and a map are JSON.
      */
     public Optional<String> claim(String key) {
-        return Optional.ofNullable(claims.get(key)).or(() -> further.apply(key)).map(ClaimText::of);
+        return Optional.ofNullable(claims.get(key))
+                .or(() -> further == null ? Optional.empty() : further.apply(key))
+                .map(ClaimText::of);
     }
 
     /**
