@@ -4,6 +4,7 @@ import io.doudou.broker.Broker;
 import io.doudou.codec.Codec;
 import io.doudou.codec.Codecs;
 import io.doudou.codec.binary.Encodings;
+import io.doudou.health.warm.Training;
 import io.doudou.http.AccessOptions;
 import io.doudou.http.ClientOptions;
 import io.doudou.http.HttpOptions;
@@ -76,6 +77,7 @@ record Plugins(
         var search = PluginSearch.in(loader(), PluginSearch.BUILT_IN);
         var extensions =
                 ServiceLoader.load(Extension.class, Extension.class.getClassLoader()).stream()
+                        .filter(found -> !Training.isEmpty() || isOwn(found.type()))
                         .map(ServiceLoader.Provider::get)
                         .toList();
         var plugins =
@@ -87,6 +89,10 @@ record Plugins(
                         List.of(programOptions));
         plugins.programOptions().forEach(plugins::checkNoClash);
         return plugins;
+    }
+
+    private static boolean isOwn(Class<?> type) {
+        return type.getName().startsWith("io.doudou.");
     }
 
     private static ClassLoader loader() {

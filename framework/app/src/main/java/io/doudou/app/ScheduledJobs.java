@@ -3,6 +3,7 @@ package io.doudou.app;
 import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
 import io.doudou.figure.Metric;
+import io.doudou.health.warm.Training;
 import io.doudou.jobs.Jobs;
 import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
@@ -50,7 +51,7 @@ final class ScheduledJobs implements Feature {
 
     @Override
     public void ready(ServerPlan plan) {
-        if (jobs != null) {
+        if (jobs != null && !Training.isRunning()) {
             jobs.begin(plan.network().registry(), registration.services());
         }
     }

@@ -22,6 +22,13 @@ final class PackOptions {
             description = "Add a Java runtime, made from the JDK of this machine.")
     private boolean runtime;
 
+    @Option(
+            names = "--train-main",
+            description =
+                    "Run your main method to fill the cache, for a faster start. Its own"
+                            + " connections and files are real.")
+    private boolean trainsMain;
+
     boolean hasRuntime() {
         return runtime;
     }
@@ -42,7 +49,7 @@ final class PackOptions {
         }
         if (hasCache) {
             new AotCache(context.shell(), context.terminal(), context.environment())
-                    .update(packed, fingerprints);
+                    .update(packed, fingerprints, trainsMain);
         } else {
             remove(packed.cache());
         }

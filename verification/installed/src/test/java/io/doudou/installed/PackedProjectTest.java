@@ -81,7 +81,8 @@ class PackedProjectTest {
         var signer = "io.doudou.security.TokenSigner.of(Application.from(args).settings());";
         edit(main, start, start + signer);
 
-        assertThat(release.doudou(project, "svc", "pack")).doesNotContain("was trained");
+        assertThat(release.doudou(project, "svc", "pack", "--train-main"))
+                .doesNotContain("was trained");
         assertThat(cache).isNotEmptyFile();
         assertStartsWithCache(
                 project,
@@ -92,7 +93,8 @@ class PackedProjectTest {
         Files.delete(cache);
         edit(main, signer, "java.util.Objects.requireNonNull(System.getenv(\"USERS_SECRET\"));");
 
-        assertThat(release.doudou(project, "svc", "pack")).contains("only the classes of Doudou");
+        assertThat(release.doudou(project, "svc", "pack", "--train-main"))
+                .contains("only the classes of Doudou");
         assertThat(cache).isNotEmptyFile();
         assertStartsWithCache(project, "USERS_SECRET=any");
     }

@@ -94,13 +94,16 @@ public final class TrainingMain {
         }
     }
 
-    /** Stands in for a service that does not start without its settings. */
+    /** Stands in for the program, with the parts of Doudou that most programs use. */
     static final class EmptyService {
 
         private EmptyService() {}
 
         static void main(String... arguments) {
+            System.setProperty("doudou.training.empty", "true");
             var application = Application.from(arguments);
+            // A client makes the warm-up send calls too, which never leave this process.
+            var _ = application.client("training");
             if (TrainingDrivers.has("io.doudou.data.Database")
                     && TrainingDrivers.has("org.h2.Driver")) {
                 application.use(Database.at("jdbc:h2:mem:"));

@@ -20,8 +20,11 @@ import java.util.regex.Pattern;
 
 /**
  * The JVM's ahead-of-time cache for the libraries, which more than halves startup time. It is
- * created by a short training run of the service on the loopback interface, without its settings,
- * and stays valid until a library or the Java runtime changes.
+ * created by a short training run on the loopback interface, and stays valid until a library or the
+ * Java runtime changes.
+ *
+ * <p>A JVM cannot keep code from opening a socket or a file. So an empty service is trained, unless
+ * the user asks for the program's own {@code main}.
  */
 public final class AotCache {
 
@@ -36,12 +39,18 @@ public final class AotCache {
     private static final Pattern NOISE =
             Pattern.compile("^\\s*$|^\\s+(at |\\.\\.\\. )|\\[(aot|cds)|AOTC|^Picked up ");
 
+    /** What a JVM needs to find its libraries, and to read file names. The last are of Windows. */
+    private static final Pattern PASSED_VARIABLES =
+            Pattern.compile(
+                    "PATH|LD_LIBRARY_PATH|LANG|LC_ALL|LC_CTYPE|SYSTEMROOT|SYSTEMDRIVE|TEMP|TMP",
+                    Pattern.CASE_INSENSITIVE);
+
     private final Shell shell;
     private final Terminal terminal;
     private final Map<String, String> environment;
 
     /**
-     * @param environment that of this process, whose settings are hidden from the training run
+     * @param environment that of this process, of which a training run gets only path and locale
      */
     public AotCache(Shell shell, Terminal terminal, Map<String, String> environment) {
         this.shell = shell;
@@ -53,32 +62,36 @@ public final class AotCache {
      * Creates the cache unless it is up to date.
      *
      * @param fingerprints the folder for the fingerprints of the inputs
+     * @param runsMain whether the program's own {@code main} is trained
      */
-    public void update(PackedService service, Path fingerprints) {
+    public void update(PackedService service, Path fingerprints, boolean runsMain) {
         try {
             new Fingerprint(fingerprints.resolve("cache"))
                     .with(service.java())
                     .with(Runtime.version().toString())
                     .with(String.join(" ", PackedService.FLAGS))
+                    .with(runsMain ? service.mainClass() : FRAMEWORK_ONLY)
                     .with(service.libraries())
-                    .untilComplete(service.cacheFile(), () -> train(service, fingerprints));
+                    .untilComplete(
+                            service.cacheFile(), () -> train(service, fingerprints, runsMain));
         } catch (IOException broken) {
             throw new Failure("cannot write " + service.cacheFile() + ": " + broken, broken);
         }
     }
 
-    /** Returns whether the service itself was trained. */
-    private boolean train(PackedService service, Path fingerprints) throws IOException {
+    /** Returns whether the wanted training has succeeded. */
+    private boolean train(PackedService service, Path fingerprints, boolean runsMain)
+            throws IOException {
         var file = service.cacheFile();
         Files.createDirectories(service.cache());
         Files.deleteIfExists(file);
         FileTree.delete(fingerprints.resolve(FOLDER));
         try (var step = terminal.step("Training the start of " + service.name())) {
-            var outcome = runService(service, fingerprints);
+            var outcome =
+                    runsMain ? runService(service, fingerprints) : runEmpty(service, fingerprints);
             var isTrained =
                     outcome.succeeded()
-                            || shell.run(training(service, fingerprints, FRAMEWORK_ONLY))
-                                    .succeeded();
+                            || (runsMain && runEmpty(service, fingerprints).succeeded());
             if (isTrained && Files.exists(file)) {
                 ContentTime.set(file);
                 step.done();
@@ -115,42 +128,58 @@ public final class AotCache {
                         .formatted(outcome.status());
     }
 
+    /** The program's jars are not even on the class path. */
+    private Outcome runEmpty(PackedService service, Path fingerprints) throws IOException {
+        return shell.run(training(service, fingerprints, List.of(FRAMEWORK_ONLY)));
+    }
+
     /** A service that asks for a signing key gets one that exists for this run only. */
     private Outcome runService(PackedService service, Path fingerprints) throws IOException {
-        var outcome = shell.run(training(service, fingerprints, service.mainClass()));
+        var main =
+                List.of(
+                        service.mainClass(),
+                        service.application().resolve(service.jar()).toString());
+        var outcome = shell.run(training(service, fingerprints, main));
         if (outcome.succeeded()
                 || outcome.lines().stream().noneMatch(line -> line.contains(SigningKey.SETTING))) {
             return outcome;
         }
         return shell.run(
-                training(service, fingerprints, service.mainClass())
+                training(service, fingerprints, main)
                         .with(SigningKey.SETTING, SigningKey.create())
                         .with("GDD_LOGIN_ISSUER", "http://127.0.0.1")
                         .with("GDD_LOGIN_AUDIENCE", "training"));
     }
 
-    private Program training(PackedService service, Path fingerprints, String mainClass)
+    /**
+     * The run has a home folder of its own, because libraries look for credentials there.
+     *
+     * @param main the class to start, then its jars
+     */
+    private Program training(PackedService service, Path fingerprints, List<String> main)
             throws IOException {
         var port = String.valueOf(freePort());
         var libraries = service.folder().resolve(PackedService.LIBRARIES).toString();
-        var jar = service.application().resolve(service.jar()).toString();
+        var folder = Files.createDirectories(fingerprints.resolve(FOLDER));
         var program =
-                Program.in(Files.createDirectories(fingerprints.resolve(FOLDER)), service.java())
+                Program.in(folder, service.java())
                         .with(PackedService.FLAGS)
                         .with(
                                 List.of(
                                         "-XX:AOTCacheOutput=" + service.cacheFile(),
+                                        "-Duser.home=" + folder.toAbsolutePath(),
                                         "-Ddoudou.training=true"))
-                        .with(List.of("-cp", libraries, MAIN, port, mainClass, jar));
+                        .with(List.of("-cp", libraries, MAIN, port))
+                        .with(main);
         return isolated(CacheOptions.withoutMachineCode(program), port);
     }
 
-    /** Without the settings of this shell, which may name databases and clusters. */
+    /** Any variable of this shell may be an address or a secret, whatever its name is. */
     private Program isolated(Program program, String port) {
-        var isolated = program;
-        for (var name : environment.keySet()) {
-            if (name.matches("(GDD|MICRO|DB)_.*")) {
-                isolated = isolated.with(name, "");
+        var isolated = program.withoutInheritedVariables();
+        for (var variable : environment.entrySet()) {
+            if (PASSED_VARIABLES.matcher(variable.getKey()).matches()) {
+                isolated = isolated.with(variable.getKey(), variable.getValue());
             }
         }
         return isolated.with("GDD_HOST", "127.0.0.1")

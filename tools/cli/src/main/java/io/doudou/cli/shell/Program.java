@@ -13,8 +13,18 @@ import java.util.stream.Collectors;
  * @param command the program's name, then its arguments
  * @param folder the working directory
  * @param environment variables that are set in addition to those of this process
+ * @param inheritsVariables false if it gets no variable of this process
  */
-public record Program(List<String> command, Path folder, Map<String, String> environment) {
+public record Program(
+        List<String> command,
+        Path folder,
+        Map<String, String> environment,
+        boolean inheritsVariables) {
+
+    /** A program that also gets the variables of this process. */
+    public Program(List<String> command, Path folder, Map<String, String> environment) {
+        this(command, folder, environment, true);
+    }
 
     /** A program in a folder, with the environment of this process. */
     public static Program in(Path folder, String... command) {
@@ -25,14 +35,19 @@ public record Program(List<String> command, Path folder, Map<String, String> env
     public Program with(List<String> arguments) {
         var more = new ArrayList<>(command);
         more.addAll(arguments);
-        return new Program(List.copyOf(more), folder, environment);
+        return new Program(List.copyOf(more), folder, environment, inheritsVariables);
     }
 
     /** The same program with one more environment variable. */
     public Program with(String name, String value) {
         var more = new HashMap<>(environment);
         more.put(name, value);
-        return new Program(command, folder, Map.copyOf(more));
+        return new Program(command, folder, Map.copyOf(more), inheritsVariables);
+    }
+
+    /** The same program without the environment variables of this process. */
+    public Program withoutInheritedVariables() {
+        return new Program(command, folder, environment, false);
     }
 
     /** The command line as a person would type it into the shell of this machine. */

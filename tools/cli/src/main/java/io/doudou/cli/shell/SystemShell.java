@@ -121,6 +121,9 @@ final class SystemShell implements Shell {
             command.set(0, find(name).orElseThrow(() -> new MissingProgram(name)).toString());
         }
         var builder = new ProcessBuilder(command).directory(program.folder().toFile());
+        if (!program.inheritsVariables()) {
+            builder.environment().clear();
+        }
         builder.environment().putAll(program.environment());
         return builder;
     }
