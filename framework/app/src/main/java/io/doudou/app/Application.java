@@ -116,7 +116,6 @@ public final class Application implements AutoCloseable, ServiceClients {
                         ticker);
         this.subscriptions =
                 new Subscriptions(settings, connections, resources.all(), this::broker);
-        lifecycle.awaitAlso(subscriptions::whyNotReady);
         this.readiness = new Readiness(lifecycle, resources, subscriptions);
         this.registration = new Registration(server, connections, lifecycle, readiness, random);
         this.jobs = new ScheduledJobs(registration, random);

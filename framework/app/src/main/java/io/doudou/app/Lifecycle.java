@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Supplier;
 
 /**
  * Takes the features of an application through their steps, and holds its one state. Any thread may
@@ -30,7 +29,6 @@ final class Lifecycle {
             new AtomicReference<>(LifecycleState.STARTING);
 
     private volatile boolean isDrained;
-    private volatile Supplier<Optional<String>> pending = Optional::empty;
 
     Lifecycle(Registry registry) {
         this.registry = registry;
@@ -43,11 +41,6 @@ final class Lifecycle {
     /** Adds a feature of another module, whose additions to the plan all built-in ones then see. */
     void addFirst(Feature feature) {
         features.addFirst(feature);
-    }
-
-    /** Keeps the node starting while there is such a reason. The supplier must not block. */
-    void awaitAlso(Supplier<Optional<String>> reason) {
-        pending = reason;
     }
 
     void start(ServerPlan plan) {
@@ -93,20 +86,16 @@ final class Lifecycle {
         if (reached != LifecycleState.READY) {
             return reached;
         }
-        if (obstacle().isPresent()) {
+        if (registry.rejection().isPresent()) {
             return LifecycleState.STARTING;
         }
         return isDrained ? LifecycleState.DRAINING : LifecycleState.READY;
     }
 
-    private Optional<String> obstacle() {
-        return registry.rejection().or(pending);
-    }
-
     /** Explains the state to an operator; empty when it is ready. */
     Optional<String> whyNotReady() {
         return switch (state()) {
-            case STARTING -> Optional.of(obstacle().orElse("it is starting"));
+            case STARTING -> Optional.of(registry.rejection().orElse("it is starting"));
             case READY -> Optional.empty();
             case DRAINING, STOPPED ->
                     Optional.of(isStopping() ? "it is stopping" : "an operator has drained it");

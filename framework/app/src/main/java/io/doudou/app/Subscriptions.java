@@ -9,6 +9,7 @@ import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.SubscriptionPlan;
 import io.doudou.figure.Metric;
+import io.doudou.health.warm.Training;
 import io.doudou.http.Surface.Subscribed;
 import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
@@ -19,6 +20,7 @@ import io.doudou.task.WorkerStatus;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,6 +41,7 @@ final class Subscriptions implements Feature {
     private final List<Listeners> listeners = new ArrayList<>();
     private final List<Subscribed> open = new CopyOnWriteArrayList<>();
     private List<Listeners.Listener> planned = List.of();
+    private volatile Optional<Instant> started = Optional.empty();
 
     Subscriptions(
             Settings settings,
@@ -77,10 +80,15 @@ final class Subscriptions implements Feature {
     }
 
     /**
-     * Before the node is ready, because a new queue would miss the events of the first requests.
+     * Before the node is ready, because a new queue would miss the events of the first requests. A
+     * broker that is away holds nothing up: its plugin later begins at this time, or reports a gap.
      */
     @Override
     public void start(ServerPlan plan) {
+        if (Training.isRunning()) {
+            return;
+        }
+        started = Optional.of(plan.network().ticker().now());
         for (var listener : planned) {
             var broker = tracedBroker.get();
             var queue = listener.terms().queue();
@@ -91,20 +99,11 @@ final class Subscriptions implements Feature {
         }
     }
 
-    /** Names a subscription that the broker could not begin yet, and that would miss events. */
-    Optional<String> whyNotReady() {
-        for (var each : open) {
-            if (!each.subscription().hasPosition()) {
-                return Optional.of(
-                        "the subscription of %s has no position at the broker yet"
-                                .formatted(each.subscription().topic()));
-            }
-        }
-        return Optional.empty();
-    }
-
     @Override
     public void report(ServerPlan plan) {
+        warnOfMissingPositions(
+                "; the node is ready all the same. If its queue is new, keep the node running"
+                        + " until the broker is back");
         if (!settings.get(PluginOptions.BROKER_CREATE)
                 && connections.broker().keepsMessages()
                 && connections.broker().incidents().isEmpty()) {
@@ -114,6 +113,20 @@ final class Subscriptions implements Feature {
                             + " may create topics and queues",
                     PluginOptions.BROKER_CREATE.key());
         }
+    }
+
+    /** Only this process knows when a new queue should begin, until the broker has stored that. */
+    private void warnOfMissingPositions(String consequence) {
+        for (var each : open) {
+            if (!each.subscription().hasPosition()) {
+                LOG.log(Level.WARNING, "{0}{1}", noPosition(each), consequence);
+            }
+        }
+    }
+
+    private static String noPosition(Subscribed subscribed) {
+        return "the subscription of %s has no position at the broker yet"
+                .formatted(subscribed.subscription().topic());
     }
 
     private Receiver wrapped(Receiver receiver) {
@@ -131,15 +144,19 @@ final class Subscriptions implements Feature {
         for (var each : open) {
             var status = each.subscription().status();
             if (status.failingSince().isPresent()) {
-                var name =
-                        "receiver-"
-                                + each.subscription().topic()
-                                + each.queue().map("-"::concat).orElse("");
-                failing.add(
-                        new WorkerStatus(name, true, 0, status.failingSince(), status.failure()));
+                failing.add(workerStatus(each, status.failingSince(), status.failure()));
+            } else if (!each.subscription().hasPosition()) {
+                failing.add(workerStatus(each, started, Optional.of(noPosition(each))));
             }
         }
         return failing;
+    }
+
+    private static WorkerStatus workerStatus(
+            Subscribed subscribed, Optional<Instant> since, Optional<String> failure) {
+        var topic = subscribed.subscription().topic();
+        var name = "receiver-" + topic + subscribed.queue().map("-"::concat).orElse("");
+        return new WorkerStatus(name, true, 0, since, failure);
     }
 
     @Override
@@ -151,6 +168,9 @@ final class Subscriptions implements Feature {
     /** Takes at most half of the time, so a hanging receiver leaves some for requests. */
     @Override
     public void stop(Duration grace) throws InterruptedException {
+        warnOfMissingPositions(
+                ", and ends now; if its queue is new, it misses the events from this node's start"
+                        + " until another node subscribes");
         var max = grace.dividedBy(2);
         if (!end(max)) {
             LOG.log(

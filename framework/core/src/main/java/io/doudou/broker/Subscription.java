@@ -15,8 +15,10 @@ public interface Subscription extends AutoCloseable {
 
     /**
      * Whether the system has stored where it begins, so that no message published from now on can
-     * be skipped, even if this process dies. Until then its node is not ready. A subscription that
-     * began while the system was down returns false. Does not block; once true, it stays true.
+     * be skipped, even if this process dies. A subscription that began while the system was down
+     * returns false, and health names it. Its node is ready all the same, so it must later begin at
+     * the time of {@code subscribe}, or report a {@linkplain Incidents#gap gap}. Does not block;
+     * once true, it stays true.
      */
     @Experimental
     default boolean hasPosition() {

@@ -52,13 +52,14 @@ class BrokerIncidentsTest {
     }
 
     @Test
-    void aNodeIsReadyOnlyOnceItsSubscriptionsHaveAPosition() throws Exception {
-        assertThat(get("/health/ready").statusCode()).isEqualTo(503);
+    void aNodeIsReadyWithoutItsBrokerAndNamesSubscriptionsWithoutAPosition() throws Exception {
+        assertThat(get("/health/ready").statusCode()).isEqualTo(200);
         assertThat(get("/health").body()).contains("subscription of test.orders has no position");
 
         connect();
 
         assertThat(get("/health/ready").statusCode()).isEqualTo(200);
+        assertThat(get("/health").body()).doesNotContain("has no position");
     }
 
     @Test
