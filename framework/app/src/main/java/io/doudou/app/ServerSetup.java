@@ -87,6 +87,7 @@ final class ServerSetup {
         return new FilterSettings(
                 plan.outerFilters(),
                 plan.filters(),
+                new Probes(plan.managementRoutes()),
                 plan.tracing(),
                 plan.admission(),
                 ErrorForms.of(plan.services()),
@@ -142,7 +143,10 @@ final class ServerSetup {
 
     /** Opens a management port, which shares memory and threads with the services. */
     private Listening listen(Option<Integer> port, List<Route> pages) throws IOException {
-        var around = FilterSettings.of(plan.outerFilters(), plan.filters()).with(plan.admission());
+        var around =
+                FilterSettings.of(plan.outerFilters(), plan.filters())
+                        .with(plan.admission())
+                        .withProbes(new Probes(pages));
         var dispatcher = ServerParts.of(settings, ticker, pages, around).dispatcher();
         var server = listen(parts.with(dispatcher), port);
         var at = server.address() + settings.get(HttpOptions.ROUTE_ROOT_PATH);

@@ -47,6 +47,22 @@ class GrpcHealthTest {
     }
 
     @Test
+    void theProgramsFiltersDoNotDecide() {
+        try (var server = application(Map.of()).filter(FilteredProbesTest.TENANT).start();
+                var caller = callerOf(server)) {
+            var client = caller.client("grpc.health.v1");
+            assertThat(client.json(call("Check"), TEXTS)).containsValue("SERVING");
+            try (var changes = client.items(call("Watch"), TEXTS)) {
+                assertThat(changes.next()).containsValue("SERVING");
+            }
+        }
+    }
+
+    private static Application callerOf(Application server) {
+        return application(Map.of("GRPC_HEALTH_V1", server.address().replaceFirst("http", "grpc")));
+    }
+
+    @Test
     void aFailingCriticalCheckIsReported() {
         var works = new AtomicBoolean(true);
         var check =
@@ -59,11 +75,7 @@ class GrpcHealthTest {
                                 })
                         .within(Duration.ofMinutes(1));
         try (var server = application(Map.of()).check(check).start();
-                var caller =
-                        application(
-                                Map.of(
-                                        "GRPC_HEALTH_V1",
-                                        server.address().replaceFirst("http", "grpc")))) {
+                var caller = callerOf(server)) {
             var client = caller.client("grpc.health.v1");
             // The status is NOT_SERVING while the first run of a check is late.
             eventually(() -> client.json(call("Check"), TEXTS).containsValue("SERVING"));

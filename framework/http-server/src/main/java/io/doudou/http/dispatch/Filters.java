@@ -74,7 +74,7 @@ public final class Filters {
         return around(
                 route,
                 builtIn,
-                around.inner().stream()
+                around.innerOf(route).stream()
                         .map(
                                 it ->
                                         keepsRoutes
