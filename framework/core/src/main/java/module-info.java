@@ -92,6 +92,10 @@ module io.doudou.core {
     exports io.doudou.selector;
     exports io.doudou.service;
     exports io.doudou.stream;
+    exports io.doudou.stream.progress to
+            io.doudou.data,
+            io.doudou.gomicro,
+            io.doudou.http.server;
     exports io.doudou.task;
     exports io.doudou.time;
     exports io.doudou.time.pace to

@@ -39,6 +39,7 @@ final class Connections implements AutoCloseable {
     private final UnendedTransactions unended = new UnendedTransactions(workers, ticker);
     private final SilenceWatch silence;
     private final FailoverWatch failover;
+    private final StalledResponses stalled;
     private final CallSiteWarnings callSiteWarnings = new CallSiteWarnings();
 
     /** The single connection that replaces the pool during a test. */
@@ -68,6 +69,8 @@ final class Connections implements AutoCloseable {
         this.memory = MemoryDatabase.keep(address, taken);
         this.silence = new SilenceWatch(driver, this::renewPool, workers, ticker);
         this.failover = new FailoverWatch(driver, this::renewPool, workers, ticker);
+        this.stalled =
+                new StalledResponses(settings.get(DatabaseOptions.READER_TIMEOUT), workers, ticker);
         driver.observe(this::watch);
         var connector = new RetryingConnector(driver.plain(), driver::getConnection, ticker);
         this.pool = pool(connector, dialect, connectionsMax, timeout, taken);
@@ -114,7 +117,8 @@ final class Connections implements AutoCloseable {
             return SampleConnection.of(pool.borrow(), dialect, ticker);
         }
         var recorder = spans;
-        var connection = recorder == null ? pool.borrow() : recorder.connect(pool::borrow);
+        var connection =
+                stalled.add(recorder == null ? pool.borrow() : recorder.connect(pool::borrow));
         var currentListener = listener;
         return currentListener == null
                 ? connection
@@ -131,11 +135,13 @@ final class Connections implements AutoCloseable {
 
     /** Returns a connection to the pool, which replaces it if it is broken. */
     void release(Connection connection) {
+        stalled.remove(connection);
         pool.release(connection);
     }
 
     /** Closes a borrowed connection whose state is unknown, in place of {@link #release}. */
     void discard(Connection connection) {
+        stalled.remove(connection);
         pool.discard(connection);
     }
 

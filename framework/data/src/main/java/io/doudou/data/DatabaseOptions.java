@@ -65,6 +65,15 @@ public final class DatabaseOptions {
                     .within(Duration.ofMillis(250), Duration.ofHours(1));
 
     /**
+     * How long a response that holds a database connection may wait for its client to read on; then
+     * it is ended. A longer time tolerates slower clients, but lets a paused one block migrations
+     * and keep its connection that long. 0: no limit.
+     */
+    public static final Option<Duration> READER_TIMEOUT =
+            Option.duration("GDD_DB_READER_TIMEOUT", Duration.ofSeconds(30))
+                    .within(Duration.ZERO, Duration.ofDays(1));
+
+    /**
      * The most rows that a page may have; a request for more gets status 400. A larger number lets
      * each caller take more memory and database time. The default limits only requests; a value
      * that you set also limits jobs, receivers and all other code.
@@ -121,6 +130,7 @@ public final class DatabaseOptions {
                     PLAINTEXT,
                     CONNECTIONS_MAX,
                     CONNECTION_TIMEOUT,
+                    READER_TIMEOUT,
                     PAGE_SIZE_MAX,
                     MIGRATE,
                     SQL_LOG,

@@ -4,8 +4,9 @@ import java.util.Deque;
 import java.util.concurrent.ConcurrentLinkedDeque;
 
 /**
- * The streams that hold connections of a pool. A server waits for a slow reader as long as it
- * likes, so clients that read nothing could otherwise keep the whole pool. Thread-safe.
+ * The streams that hold connections of a pool. Streams that are not read could otherwise keep the
+ * whole pool: those of responses until {@link StalledResponses} ends them, and others for good.
+ * Thread-safe.
  */
 final class OpenStreams {
 

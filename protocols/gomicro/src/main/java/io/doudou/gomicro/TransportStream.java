@@ -6,6 +6,7 @@ import io.doudou.fault.Fault;
 import io.doudou.protocol.Outcome;
 import io.doudou.protocol.Value;
 import io.doudou.stream.Source;
+import io.doudou.stream.progress.ResponseProgress;
 import io.doudou.transport.Conversation;
 
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ final class TransportStream {
     private final TransportCalls calls;
     private final HeaderList opening;
     private final Conversation caller;
+    private final ResponseProgress progress = new ResponseProgress();
 
     // Null: the messages are bare JSON.
     private final @Nullable StreamMessageCodec codec;
@@ -33,6 +35,15 @@ final class TransportStream {
 
     /** Handles the call until it ends. */
     void run() throws Exception {
+        progress.bind();
+        try {
+            respond();
+        } finally {
+            ResponseProgress.unbind();
+        }
+    }
+
+    private void respond() throws Exception {
         var call = calls.call(opening, Value.json(EMPTY));
         var started = calls.streams().begin(opening, codec, call, new CallerValues());
         if (Thread.currentThread().isInterrupted()) {
@@ -57,10 +68,20 @@ final class TransportStream {
     private void sendAll(Source<byte[]> values) {
         try (values) {
             for (var json = values.next(); json != null; json = values.next()) {
-                if (!sendValue(json)) {
+                if (!sendWatched(json)) {
                     return;
                 }
             }
+        }
+    }
+
+    /** A caller that reads nothing has no room for a fault, so its stream is just closed. */
+    private boolean sendWatched(byte[] json) {
+        progress.beginWait(() -> {}, _ -> Thread.ofVirtual().start(caller::close));
+        try {
+            return sendValue(json);
+        } finally {
+            progress.endWait();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.doudou.http.loop;
 
 import io.netty.channel.Channel;
+import io.netty.channel.nio.AbstractNioChannel;
 
 import java.nio.channels.SocketChannel;
 
@@ -12,6 +13,13 @@ public interface OpenSocket {
      * channel has no {@link #unsentBytes}.
      */
     SocketChannel socket();
+
+    /** On the loop: offers the unsent bytes again, although the socket is not reported writable. */
+    static void retryWrites(Channel channel) {
+        if (channel.isActive() && channel.unsafe() instanceof AbstractNioChannel.NioUnsafe socket) {
+            socket.forceFlush();
+        }
+    }
 
     /** The bytes written to a channel that the operating system has not taken yet. */
     static long unsentBytes(Channel channel) {

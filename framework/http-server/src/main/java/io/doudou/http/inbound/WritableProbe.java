@@ -21,13 +21,17 @@ public final class WritableProbe extends AbstractReferenceCounted implements Fil
     /**
      * Calls {@code ready} on the loop when all earlier bytes are sent and the socket is writable;
      * never if the connection closes first.
+     *
+     * @param isEager whether it is enough that all earlier bytes are sent
      */
     @SuppressWarnings("FutureReturnValueIgnored") // A failed write closes the channel.
-    public static void await(Channel channel, Runnable ready) {
+    public static void await(Channel channel, boolean isEager, Runnable ready) {
+        var probe = new WritableProbe();
+        probe.wasCalled = isEager;
         // Writes from the first handler, bypassing TLS, which accepts only byte buffers.
         channel.pipeline()
                 .firstContext()
-                .writeAndFlush(new WritableProbe())
+                .writeAndFlush(probe)
                 .addListener(
                         sent -> {
                             if (sent.isSuccess()) {

@@ -11,6 +11,7 @@ import io.doudou.http.dispatch.ProtocolRequest;
 import io.doudou.http.loop.WatchedRoute;
 import io.doudou.protocol.Head;
 import io.doudou.protocol.Reply;
+import io.doudou.stream.progress.ResponseProgress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +24,9 @@ public final class TakenOver extends InputStream {
     private static final Optional<MediaType> ANY = Optional.of(MediaType.ANY);
 
     private final Reply.Takeover takeover;
+
+    /** The call may have begun with the opening request, and holds its connections there. */
+    private final @Nullable ResponseProgress progress = ResponseProgress.current();
 
     TakenOver(Reply.Takeover takeover) {
         this.takeover = takeover;
@@ -49,10 +53,14 @@ public final class TakenOver extends InputStream {
 
     /** The call that receives all further bytes of the connection. */
     public ProtocolRequest call(Head opening, WatchedRoute watched) {
-        return new Call(takeover, opening, watched);
+        return new Call(takeover, opening, watched, progress);
     }
 
-    private record Call(Reply.Takeover takeover, Head opening, WatchedRoute watched)
+    private record Call(
+            Reply.Takeover takeover,
+            Head opening,
+            WatchedRoute watched,
+            @Nullable ResponseProgress progress)
             implements ProtocolRequest {
 
         @Override
@@ -62,6 +70,9 @@ public final class TakenOver extends InputStream {
         }
 
         private Response respond(Request request) throws Exception {
+            if (progress != null) {
+                progress.bind();
+            }
             var pieces = takeover.begin(new IncomingRequest(opening, request));
             return Replies.response(new Reply.Streaming(200, HeaderList.of(), pieces));
         }

@@ -8,6 +8,7 @@ import io.doudou.http.loop.Waiting;
 import io.doudou.http.memory.MemoryBudget;
 import io.doudou.http.protocol.PieceStream;
 import io.doudou.protocol.Reply;
+import io.doudou.stream.progress.ResponseProgress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,6 +17,7 @@ import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 
 /**
  * Transfers a response body from the handler's thread to the event loop, with backpressure: the
@@ -80,6 +82,8 @@ final class BodySender {
     private int readBytes;
     private int readBytesMin = READ_MIN;
     private long handedBytes;
+    private @Nullable ResponseProgress progress;
+    private Consumer<Fault> endEarly = _ -> {};
 
     // Confined to the event loop.
     private long arrivedBytes;
@@ -173,6 +177,16 @@ final class BodySender {
         copier = Thread.currentThread();
     }
 
+    /**
+     * Shows each wait for the client to the pools whose connections the response holds.
+     *
+     * @param end ends the exchange, on the loop
+     */
+    void reportWaits(@Nullable ResponseProgress to, Consumer<Fault> end) {
+        progress = to;
+        endEarly = end;
+    }
+
     /** Sets the trailers. The frames of a protocol replace them with their own. */
     void setTrailers(FieldList headers) {
         trailers = headers;
@@ -235,7 +249,7 @@ final class BodySender {
     private void awaitAllowance() throws IOException {
         try {
             if (allowance <= 0) {
-                writer.until(() -> granted > 0 || isAborted);
+                awaitGrant();
                 allowance = granted;
                 granted = 0;
             }
@@ -245,6 +259,30 @@ final class BodySender {
         }
         if (isAborted) {
             throw new IOException("the client is gone");
+        }
+    }
+
+    private void awaitGrant() throws InterruptedException {
+        var reported = progress;
+        if (reported != null) {
+            var end = endEarly;
+            reported.beginWait(
+                    () -> onLoop.execute(this::sendWhatFits),
+                    reason -> onLoop.execute(() -> end.accept(reason)));
+        }
+        try {
+            writer.until(() -> granted > 0 || isAborted);
+        } finally {
+            if (reported != null) {
+                reported.endWait();
+            }
+        }
+    }
+
+    /** On the loop. */
+    private void sendWhatFits() {
+        if (isAwaitingGrant && !isAborted) {
+            connection.sendWhatFits();
         }
     }
 

@@ -86,6 +86,13 @@ interface ExchangeConnection {
      */
     void whenWritable(IntConsumer ready);
 
+    /**
+     * Uses any room in the socket's buffer for this response, so that a slow client's progress
+     * shows. The kernel reports room only when a third of the buffer is free, which may be a
+     * megabyte.
+     */
+    default void sendWhatFits() {}
+
     /** Sends everything that was written so far. */
     void flush();
 

@@ -11,6 +11,7 @@ import io.doudou.http.memory.MemoryBudget;
 import io.doudou.http.protocol.PieceStream;
 import io.doudou.http.protocol.TakenOver;
 import io.doudou.http.text.HeaderNames;
+import io.doudou.stream.progress.ResponseProgress;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ record HandlerTask(
 
     @Override
     public void run() {
+        new ResponseProgress().bind();
         var response = response();
         if (response != null) {
             control.handOver(response);
@@ -138,6 +140,7 @@ record HandlerTask(
             var format = exchange.relays() ? null : ItemFormat.of(type);
             var pieces = body.content() instanceof PieceStream stream ? stream : null;
             var out = new BodySender(exchange::onLoop, connection, budget, format, pieces, size);
+            out.reportWaits(ResponseProgress.current(), exchange::endEarly);
             out.setTrailers(response.trailers());
             var isOpenEnded = exchange.relays() && size < 0;
             if (isOpenEnded) {

@@ -60,6 +60,9 @@ final class Http1Output {
     private boolean chunked;
     private boolean untilClose;
 
+    /** Whether this response goes on as soon as the kernel has taken its last bytes. */
+    private boolean fillsBuffer;
+
     /** Unsent bytes for which the streamed body has already reserved memory. */
     private int reservedBytes;
 
@@ -154,6 +157,7 @@ final class Http1Output {
      * @param length of the body, {@link HeadWriter#CHUNKED} or {@link HeadWriter#NONE}
      */
     void writeHeaders(Response response, long length, Http1Encoder.After after) {
+        fillsBuffer = false;
         chunked = length == HeadWriter.CHUNKED;
         untilClose = length == HeadWriter.NONE;
         reservedBytes = BodySender.ALLOWANCE_MIN;
@@ -229,10 +233,17 @@ final class Http1Output {
         isAwaitingWritable = true;
         WritableProbe.await(
                 channel,
+                fillsBuffer,
                 () -> {
                     isAwaitingWritable = false;
                     ready.accept(writableBytes());
                 });
+    }
+
+    /** Only a full buffer makes each accepted byte a proof that the client has read one. */
+    void sendWhatFits() {
+        fillsBuffer = true;
+        OpenSocket.retryWrites(channel);
     }
 
     /** Unsent bytes, plus 1 while {@link #whenWritable} waits, so that the write timeout runs. */

@@ -155,6 +155,11 @@ final class Http1Responder implements ExchangeConnection {
     }
 
     @Override
+    public void sendWhatFits() {
+        output.sendWhatFits();
+    }
+
+    @Override
     public void whenWritable(IntConsumer ready) {
         output.whenWritable(
                 bytes -> {

@@ -10,6 +10,7 @@ import io.doudou.http.inbound.RequestHead;
 import io.doudou.http.inbound.UploadWindow;
 import io.doudou.http.inbound.WriteWatch;
 import io.doudou.http.loop.Http2Causes;
+import io.doudou.http.loop.OpenSocket;
 import io.doudou.http.memory.MemoryBudget;
 import io.doudou.http.wire.Http2HeaderCodec;
 import io.netty.buffer.Unpooled;
@@ -317,6 +318,11 @@ final class Http2Stream extends ChannelInboundHandlerAdapter
     @Override
     public void sendContent(byte[] bytes, int count, IntConsumer sent) {
         write(bytes, count, false, sent);
+    }
+
+    @Override
+    public void sendWhatFits() {
+        OpenSocket.retryWrites(channel.parent());
     }
 
     @Override

@@ -440,7 +440,7 @@ final class ServerExchange implements NearDeadlines.Watched {
     }
 
     /** Stops the handler and sends the reason, unless the handler is just sending its response. */
-    private void endEarly(Fault reason) {
+    void endEarly(Fault reason) {
         if (state == State.RUNNING && handler.claimResponse()) {
             stop(reason);
             errors().sendRefusal(reason, connection, this::runGuarded);

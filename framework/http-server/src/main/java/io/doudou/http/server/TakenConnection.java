@@ -57,6 +57,11 @@ record TakenConnection(Http1Responder responder, Http1Lifecycle lifecycle, Http1
     }
 
     @Override
+    public void sendWhatFits() {
+        output.sendWhatFits();
+    }
+
+    @Override
     public void whenWritable(IntConsumer ready) {
         responder.whenWritable(ready);
     }
