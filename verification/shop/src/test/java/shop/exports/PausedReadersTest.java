@@ -14,6 +14,7 @@ import io.doudou.data.schema.Tables;
 import io.doudou.option.Settings;
 import io.doudou.stream.Source;
 import io.doudou.testkit.DatabaseServer;
+import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,6 +28,7 @@ import java.io.InputStream;
 import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 
 /** Clients pause a response, as {@code curl | less} does, while it holds a database connection. */
@@ -151,7 +153,7 @@ class PausedReadersTest {
                     pause(patient.serve(ExportsRoutes.of(exports)).start(), "/dao", HTTP)) {
                 for (int i = 0; i < 150; i++) {
                     client.getInputStream().skipNBytes(10_000);
-                    Thread.sleep(100);
+                    Ticker.system().sleep(Duration.ofMillis(100));
                 }
 
                 assertThat(end(client.getInputStream()))
