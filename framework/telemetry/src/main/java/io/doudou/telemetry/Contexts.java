@@ -82,6 +82,7 @@ final class Contexts {
         HERE;
 
         @Override
+        @SuppressWarnings("deprecation") // Abstract in earlier versions, which a program may have.
         public Iterable<String> keys(CallScope scope) {
             return List.of("traceparent", "tracestate");
         }

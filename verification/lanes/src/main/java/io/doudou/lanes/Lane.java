@@ -16,14 +16,17 @@ enum Lane {
     THOROUGH("thorough"),
     DEFAULT("default");
 
-    private final TestTag tag;
+    private final String tag;
 
     Lane(String tag) {
-        this.tag = TestTag.create(tag);
+        this.tag = tag;
     }
 
     static Lane of(Set<TestTag> tags) {
-        return Stream.of(values()).filter(it -> tags.contains(it.tag)).findFirst().orElse(DEFAULT);
+        return Stream.of(values())
+                .filter(it -> tags.contains(TestTag.create(it.tag)))
+                .findFirst()
+                .orElse(DEFAULT);
     }
 
     static Lane named(String name) {

@@ -61,7 +61,7 @@ final class RecordedTimes {
 
     private static int parts(double seconds, double share) {
         return (int)
-                Math.max(1, Math.min(Math.round(seconds / share), seconds / SECONDS_OF_PART_MIN));
+                Math.max(1, Math.min(Math.rint(seconds / share), seconds / SECONDS_OF_PART_MIN));
     }
 
     /** Gives each class, the longest first, to the part that has least. */
