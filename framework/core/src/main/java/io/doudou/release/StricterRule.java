@@ -159,6 +159,8 @@ public enum StricterRule {
             "0.5.0",
             "at run time: a CloudEvent whose attributes and data both fit the receiver's record"
                     + " becomes a dead letter"),
+    ADD_LOGIN_MARKS(
+            "0.5.0", "after doudou add login, a service refuses to start until it has an issuer"),
     GROUPS_AS_ROLES(
             "0.5.0", "at run time: a token's groups count as roles only if a setting names them");
 

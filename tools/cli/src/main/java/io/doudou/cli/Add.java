@@ -8,6 +8,8 @@ import io.doudou.cli.project.Project;
 import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.scaffold.LoginMark;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.upgrade.BuildDefaults;
+import io.doudou.release.StricterRule;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -41,8 +43,6 @@ import java.util.stream.Stream;
             ""
         })
 final class Add implements Callable<Integer> {
-
-    private static final List<String> LOGINS = List.of("login", "users");
 
     private final CommandContext context;
     private final Terminal terminal;
@@ -94,10 +94,22 @@ final class Add implements Callable<Integer> {
             var project = project(features);
             ApiModule.around(context.folder()).ifPresent(api -> explain(api, project));
             new Addition(project, terminal).add(features);
-            if (features.stream().anyMatch(it -> LOGINS.contains(it.name()))) {
-                LoginMark.addTo(project.runnableOrOnlyModule().folder(), project.home(), terminal);
-            }
+            markLogin(features.stream().map(Feature::name).toList(), project);
             features.forEach(feature -> showSteps(feature, feature.steps()));
+        }
+    }
+
+    /**
+     * The feature {@code login} leaves the issuer to the user, so the mark stops the next start.
+     */
+    private void markLogin(List<String> features, Project project) throws IOException {
+        var hasLogin = features.contains("login");
+        if (features.contains("users")
+                || (hasLogin
+                        && BuildDefaults.binds(StricterRule.ADD_LOGIN_MARKS, project.home()))) {
+            LoginMark.addTo(project.runnableOrOnlyModule().folder(), project.home(), terminal);
+        } else if (hasLogin) {
+            LoginMark.advise(project.runnableOrOnlyModule().folder(), project.home(), terminal);
         }
     }
 

@@ -89,8 +89,7 @@ public final class Features {
                                     "GDD_LOGIN_ISSUER=https://login.example.com/realms/PROJECT",
                                     "GDD_LOGIN_AUDIENCE=PROJECT")
                             .then(
-                                    "Set GDD_LOGIN_ISSUER and GDD_LOGIN_AUDIENCE in .env. Until"
-                                            + " then, the service refuses to start.",
+                                    "Set GDD_LOGIN_ISSUER and GDD_LOGIN_AUDIENCE in .env.",
                                     "Mark the methods that stay open with @PermitAll."),
                     Feature.of(
                                     "users passwords",

@@ -36,6 +36,16 @@ public final class LoginMark {
         }
     }
 
+    /** Warns that a program without the mark starts open. */
+    public static void advise(Path program, Path root, Terminal terminal) {
+        if (!isMarked(program)) {
+            terminal.warning(
+                    "without GDD_LOGIN_ISSUER the service starts open, also in a clone or jar that"
+                            + " lacks .env; to refuse such a start, commit an empty file "
+                            + Project.relativePath(root, program.resolve(PATH)));
+        }
+    }
+
     /** Marks every program of a system. */
     public static void addToAll(SystemFolder system, Terminal terminal) throws IOException {
         for (var program : programs(system)) {
