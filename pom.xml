@@ -123,7 +123,7 @@
     <mysql-driver.version>26.10.0</mysql-driver.version>
     <mysql-server.version>8.0.12-5</mysql-server.version>
     <postgresql-driver.version>42.7.15</postgresql-driver.version>
-    <netty.version>4.2.22.Final</netty.version>
+    <netty.version>4.2.18.Final</netty.version>
     <jakarta.validation.version>3.1.1</jakarta.validation.version>
     <javapoet.version>0.23.0</javapoet.version>
     <logback.version>1.5.38</logback.version>

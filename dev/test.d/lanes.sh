@@ -70,6 +70,7 @@ without_optional_programs() {
 }
 
 # What every change must pass. The first step compiles with the linters, and all lanes use those classes.
+# The arguments are those of dev/test for the systems lane.
 lanes_of_ci() {
     JAVA_HOME=$(dev/jdk)
     # Maven ends before the second stage of the JIT would pay off, also in the projects that tests create.
@@ -84,7 +85,7 @@ lanes_of_ci() {
 
     # The tests of real servers wait much of their time, and begin further JVMs only while processors are idle.
     beside other_checks
-    lane 'dev/test systems' dev/test --built systems
+    lane "dev/test $*" dev/test --built "$@"
     await_lanes
 }
 

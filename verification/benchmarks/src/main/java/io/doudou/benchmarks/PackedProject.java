@@ -33,7 +33,7 @@ record PackedProject(String name) {
             doudou(Files.createDirectories(FOLDER), "svc", "init", name, option);
             doudou(project, "add", feature);
         }
-        doudou(project, "svc", "pack");
+        doudou(project, "svc", "pack", "--train-main");
     }
 
     List<String> launcher() {

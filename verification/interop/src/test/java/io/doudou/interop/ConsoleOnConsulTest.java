@@ -106,6 +106,8 @@ class ConsoleOnConsulTest {
                         "consul",
                         "GDD_CONSUL_ADDRESS",
                         consul.address(),
+                        "GDD_MANAGE_TRUST_LOOPBACK",
+                        "true",
                         "GDD_MANAGE_ENABLE",
                         "true",
                         "GDD_MANAGE_PEER_TIMEOUT",

@@ -15,14 +15,16 @@ import java.util.stream.IntStream;
 final class RecordedTimes {
 
     /** For a class that is new, or too quick to be listed. */
-    private static final double SECONDS_UNLISTED = 0.5;
+    private static final Seconds UNLISTED = new Seconds(0.5, 0.5);
 
     /** A further JVM starts its servers and warms up again, so it must have this much to do. */
     private static final double SECONDS_OF_PART_MIN = 100;
 
     private static final int KEY_FIELDS = 3;
 
-    private final Map<String, Double> seconds = new HashMap<>();
+    private record Seconds(double elapsed, double processor) {}
+
+    private final Map<String, Seconds> seconds = new HashMap<>();
 
     RecordedTimes(Path file) throws IOException {
         for (var line : Files.readAllLines(file)) {
@@ -30,9 +32,15 @@ final class RecordedTimes {
                 var fields = List.of(line.split("\t"));
                 seconds.put(
                         String.join("\t", fields.subList(0, KEY_FIELDS)),
-                        Double.valueOf(fields.get(KEY_FIELDS)));
+                        new Seconds(
+                                Double.parseDouble(fields.get(KEY_FIELDS)),
+                                Double.parseDouble(fields.get(KEY_FIELDS + 1))));
             }
         }
+    }
+
+    double processorSeconds(Job job, String testClass) {
+        return seconds.getOrDefault(key(job, testClass), UNLISTED).processor();
     }
 
     /** A line of such a file: lane, module, class, elapsed seconds, processor seconds and tests. */
@@ -87,7 +95,7 @@ final class RecordedTimes {
     }
 
     private double of(Job job, String testClass) {
-        return seconds.getOrDefault(key(job, testClass), SECONDS_UNLISTED);
+        return seconds.getOrDefault(key(job, testClass), UNLISTED).elapsed();
     }
 
     private static String key(Job job, String testClass) {

@@ -82,6 +82,10 @@ final class Report {
         }
     }
 
+    void remark(String line) {
+        remarks.add(line);
+    }
+
     List<String> times() {
         return times.stream().sorted().toList();
     }

@@ -15,7 +15,10 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
@@ -122,8 +125,37 @@ class LaneRunTest {
                 .containsExactly(List.of("B1"), List.of("B2", "New"), List.of("A"));
     }
 
+    @Test
+    void threeTurnsRunEachExpensiveClassOnceAndAllOthersAlways() throws Exception {
+        var expensive = List.of("A", "B", "C", "D");
+        var always = List.of("Cheap", "New", "RedisContractTest");
+        var times =
+                new StringBuilder(
+                        "systems\ta\tCheap\t90\t29\t1\nsystems\ta\tRedisContractTest\t90\t90\t1\n");
+        expensive.forEach(name -> times.append("systems\ta\t" + name + "\t90\t30\t1\n"));
+        var recorded = new RecordedTimes(write("times.tsv", times.toString()));
+        var all = Stream.concat(expensive.stream(), always.stream()).toList();
+        var job = new Job(new BuiltModule(root, "a"), Lane.SYSTEMS, 0, all);
+
+        var run = new ArrayList<String>();
+        for (int number = 7; number < 10; number++) {
+            var leftOut = new ArrayList<String>();
+            var classes =
+                    new Turns(number, recorded)
+                            .select(List.of(job), leftOut::add)
+                            .getFirst()
+                            .classes();
+            assertThat(classes).containsAll(always);
+            assertThat(Stream.concat(classes.stream(), leftOut.stream()))
+                    .containsExactlyInAnyOrderElementsOf(all);
+            run.addAll(classes);
+        }
+        assertThat(run).containsOnlyOnceElementsOf(expensive);
+    }
+
     private boolean passes(Lane lane, String... modules) throws IOException, InterruptedException {
-        return new LaneRun(root, List.of(lane), new PrintStream(output, true, UTF_8))
+        return new LaneRun(
+                        root, List.of(lane), Optional.empty(), new PrintStream(output, true, UTF_8))
                 .passes(List.of(modules));
     }
 

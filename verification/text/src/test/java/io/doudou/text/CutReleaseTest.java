@@ -81,11 +81,13 @@ class CutReleaseTest {
     void aRunOfCiCountsButOnlyForItsTree() throws Exception {
         assertThat(run(".ci/run").code()).isZero();
         assertThat(run("dev/cut-release --check").code()).isZero();
-        assertThat(ran()).contains(LONG).doesNotContain("test --built systems", "package ");
+        assertThat(ran())
+                .contains(LONG, "test --built systems")
+                .doesNotContain("site ", "package ");
 
         folder.output("cd tree && touch New.java && git add . && git commit -q -m next");
         run("dev/cut-release --check");
-        assertThat(ran()).contains(LONG, "test --built systems");
+        assertThat(ran()).contains(LONG, "site ");
     }
 
     @Test
@@ -105,7 +107,7 @@ class CutReleaseTest {
 
         Files.delete(home.resolve("tree/New.java"));
         run("dev/cut-release --check");
-        assertThat(ran()).contains("test --built systems");
+        assertThat(ran()).contains("site ");
     }
 
     private ScriptFolder.Result run(String command) throws Exception {
