@@ -31,8 +31,8 @@ record LoginMark(ClassLoader loader, boolean isLaunched, boolean hasPort) {
     boolean binds(Settings settings) {
         // The training run of a build has none of the settings, and no callers.
         return (isLaunched || isReachable(settings))
-                && !Training.isRunning()
-                && loader.getResource(RESOURCE) != null;
+                && loader.getResource(RESOURCE) != null
+                && !Training.isRunning();
     }
 
     /** Tests choose a free port or the loopback address; a program inside a container does not. */

@@ -77,7 +77,7 @@ record Plugins(
         var search = PluginSearch.in(loader(), PluginSearch.BUILT_IN);
         var extensions =
                 ServiceLoader.load(Extension.class, Extension.class.getClassLoader()).stream()
-                        .filter(found -> !Training.isEmpty() || isOwn(found.type()))
+                        .filter(found -> isOwn(found.type()) || !Training.isEmpty())
                         .map(ServiceLoader.Provider::get)
                         .toList();
         var plugins =

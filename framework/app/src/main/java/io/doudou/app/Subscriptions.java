@@ -85,7 +85,7 @@ final class Subscriptions implements Feature {
      */
     @Override
     public void start(ServerPlan plan) {
-        if (Training.isRunning()) {
+        if (planned.isEmpty() || Training.isRunning()) {
             return;
         }
         started = Optional.of(plan.network().ticker().now());

@@ -42,11 +42,22 @@ record HandlerTask(
     /** The memory of a stream that a proxy passes on, which counts its buffered bytes itself. */
     private static final int RELAYED_BYTES = 2 << 10;
 
+    /** Only the pools of databases look at a response's progress, so others do not pay for it. */
+    private static final boolean HAS_DATABASES =
+            hasData(HandlerTask.class.getClassLoader())
+                    || hasData(Thread.currentThread().getContextClassLoader());
+
     private static final Logger LOG = System.getLogger(HandlerTask.class.getName());
+
+    private static boolean hasData(@Nullable ClassLoader loader) {
+        return loader != null && loader.getResource("io/doudou/data/Database.class") != null;
+    }
 
     @Override
     public void run() {
-        new ResponseProgress().bind();
+        if (HAS_DATABASES) {
+            new ResponseProgress().bind();
+        }
         var response = response();
         if (response != null) {
             control.handOver(response);
