@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
 import io.doudou.broker.SubscriptionOptions;
+import io.doudou.broker.SubscriptionPlan;
 import io.doudou.call.CallScope;
 import io.doudou.codec.JsonCodec;
 import io.doudou.option.Settings;
+import io.doudou.release.ProjectDefaults;
 
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -29,6 +31,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /** Programs that use the bare client library read our messages, and we read theirs. */
@@ -137,9 +140,13 @@ class KafkaRecordsTest {
     }
 
     @Test
-    void aReceiverOfEventsSkipsTombstones() throws Exception {
+    void withEarlierDefaultsAReceiverOfEventsSkipsTombstones() throws Exception {
         var events = new LinkedBlockingQueue<Map<String, String>>();
-        var typed = Listeners.none().json("orders", JsonCodec.TEXTS, events::add).list().getFirst();
+        var listeners = List.of(Listeners.none().json("orders", JsonCodec.TEXTS, events::add));
+        var earlier = Settings.none().with(ProjectDefaults.SETTING, "0.3.0");
+        var typed =
+                SubscriptionPlan.of(listeners, Optional.empty(), () -> {}, true, earlier)
+                        .getFirst();
         try (var broker = broker(settings)) {
             var billing =
                     broker.subscribe(

@@ -25,7 +25,7 @@ record SurefireSettings(List<String> options, Map<String, String> environment) {
 
     static SurefireSettings of(BuiltModule module) throws IOException {
         var pom = read(module.folder().resolve("pom.xml"));
-        var options = new ArrayList<>(List.of("-ea"));
+        var options = new ArrayList<String>();
         options.addAll(words(read(module.root().resolve("pom.xml")), "doudou.test.jvm"));
         options.addAll(words(pom, "argLine"));
         Files.readAllLines(module.root().resolve(".mvn/maven.config")).stream()

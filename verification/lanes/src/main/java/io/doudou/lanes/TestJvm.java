@@ -15,6 +15,8 @@ final class TestJvm {
     private TestJvm() {}
 
     public static void main(String[] arguments) throws IOException {
+        // As Surefire does. The flag -ea would also check the JDK's HTTP client, which then fails.
+        ClassLoader.getSystemClassLoader().setDefaultAssertionStatus(true);
         var classes = Stream.of(arguments).skip(2).map(DiscoverySelectors::selectClass).toList();
         var request =
                 LauncherDiscoveryRequestBuilder.request()

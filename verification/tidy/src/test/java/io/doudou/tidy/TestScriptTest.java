@@ -115,11 +115,14 @@ class TestScriptTest {
     @Test
     void theThoroughLaneCompilesAgainWhatTheLintersHaveNotSeen() throws Exception {
         var compiled = root.resolve("plugins/nats/target/classes/A.class");
+        var unpacked = root.resolve("plugins/nats/target/dependency-maven-plugin-markers/a");
         write(compiled, "");
+        write(unpacked, "");
         write(root.resolve("plugins/nats/target/maven-status/inputFiles.lst"), "");
 
         assertThat(test("thorough").output()).contains("[thorough, ", "'thorough' passed");
         assertThat(compiled).doesNotExist();
+        assertThat(unpacked).doesNotExist();
         assertThat(folder.resolve("arguments")).content().doesNotContain("unchecked");
     }
 
