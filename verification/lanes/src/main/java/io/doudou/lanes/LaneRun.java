@@ -30,7 +30,7 @@ record LaneRun(Path root, List<Lane> lanes, Optional<Integer> turn, PrintStream 
                         new Thread(
                                 () ->
                                         ProcessHandle.current()
-                                                .children()
+                                                .descendants()
                                                 .forEach(ProcessHandle::destroy)));
         var lanes = Stream.of(arguments[0].split(",")).map(Lane::named).toList();
         var turn = Optional.ofNullable(Integer.getInteger("turn"));
