@@ -20,10 +20,6 @@ final class Probes implements Predicate<Route> {
                     "/go-doudou/health/live",
                     "/go-doudou/health/ready");
 
-    /** The names of routes; no method of a program has such a name. */
-    private static final Set<String> OF_GRPC =
-            Set.of("grpc.health.v1.Health/Check", "grpc.health.v1.Health/Watch");
-
     private final Set<String> builtIn = new HashSet<>();
 
     /**
@@ -39,7 +35,14 @@ final class Probes implements Predicate<Route> {
 
     @Override
     public boolean test(Route route) {
-        return OF_GRPC.contains(route.name())
+        return isOfProtocol(route)
                 || (route.method().equals("GET") && builtIn.contains(route.path()));
+    }
+
+    /** Only the route of a protocol's built-in procedure is named after its path. */
+    private static boolean isOfProtocol(Route route) {
+        var name = route.name();
+        return (name.endsWith(".Health/Check") || name.endsWith(".Health/Watch"))
+                && route.path().equals("/" + name);
     }
 }

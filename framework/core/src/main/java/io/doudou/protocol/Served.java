@@ -61,7 +61,8 @@ public interface Served {
 
     /**
      * Creates a built-in procedure of the protocol, such as a health check. It passes through the
-     * application's filters like the others, but only this protocol can call it.
+     * application's filters like the others, but only this protocol can call it. {@code
+     * Health.Check} and {@code Health.Watch} are probes, which skip the program's own filters.
      *
      * @param name {@code Health.Check}
      * @param shapes the descriptors of its messages

@@ -67,7 +67,7 @@ final class ManagementFixture implements AutoCloseable {
     private final class View implements Surface.Mounted {
         @Override
         public Settings settings() {
-            return Settings.none().with(ManagementOptions.ENABLE, true);
+            return Shop.managed().with(ManagementOptions.TRUST_LOOPBACK, true);
         }
 
         @Override

@@ -36,7 +36,11 @@ class PagesTest {
     @BeforeAll
     void open(@TempDir Path folder) throws Exception {
         browser = Browser.open(folder);
-        shop = new Shop(Shop.managed().with(HttpOptions.ROUTE_ROOT_PATH, "/api"));
+        shop =
+                new Shop(
+                        Shop.managed()
+                                .with(ManagementOptions.TRUST_LOOPBACK, true)
+                                .with(HttpOptions.ROUTE_ROOT_PATH, "/api"));
         base = shop.address() + "/api/go-doudou/";
     }
 
@@ -232,7 +236,7 @@ class PagesTest {
         browser.await("document.querySelectorAll('#options tr').length > 20");
         assertThat(browser.eval("location.href")).isEqualTo(base + "#/settings");
         var chosen = "[...document.querySelectorAll('#options tr.chosen')]";
-        assertThat(browser.eval(chosen + ".map(row => row.rowIndex)")).isEqualTo("1,2,3,4,5");
+        assertThat(browser.eval(chosen + ".map(row => row.rowIndex)")).isEqualTo("1,2,3,4,5,6");
         assertThat(browser.eval(chosen + ".map(row => row.innerText)")).contains("GDD_DEFAULTS");
         assertThat(browser.text()).contains("GDD_ROUTE_ROOT_PATH", "/api", "the program");
         browser.screenshot(PICTURES.resolve("config.png"));

@@ -92,7 +92,10 @@ class LaneRunTest {
     @Test
     @EnabledOnOs(OS.LINUX)
     void aSkippedTestFailsTheLane() throws Exception {
-        module("a", "@Test @Disabled void off() {} @Test void aborts() { Assumptions.abort(); }");
+        module(
+                "a",
+                "@Test @org.junit.jupiter.api.condition.EnabledOnOs(architectures = \"none\") void"
+                        + " off() {} @Test void aborts() { Assumptions.abort(); }");
 
         assertThat(passes(Lane.DEFAULT, "a")).isFalse();
         assertThat(output()).contains("SomeTest skips a test", "0 passed, 0 failed, 2 skipped");
