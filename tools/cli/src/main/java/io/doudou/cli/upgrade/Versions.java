@@ -50,10 +50,14 @@ final class Versions {
 
     /**
      * Whether an upgrade brings a change; false if that names no version. A snapshot may lack any
-     * change of its release.
+     * change of its release, and a build before a release may have any.
      */
     static boolean passes(String change, String from, String to) {
-        if (ReleaseNumber.of(change).isEmpty() || from.equals(to) || isNewer(change, to)) {
+        if (ReleaseNumber.of(change).isEmpty() || from.equals(to)) {
+            return false;
+        }
+        var isOfThatRelease = change.equals(number(to).toString());
+        if (isNewer(change, to) && !isOfThatRelease) {
             return false;
         }
         return !withoutCount(from).equals(withoutCount(change)) && !isNewer(from, change);

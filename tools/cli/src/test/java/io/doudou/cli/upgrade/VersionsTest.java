@@ -37,4 +37,13 @@ class VersionsTest {
         assertThat(Versions.isNewer("0.2.0", "0.2.0-SNAPSHOT")).isFalse();
         assertThat(Versions.isNewer("0.2.0-SNAPSHOT", "0.1.0")).isTrue();
     }
+
+    @Test
+    void aBuildBeforeAReleaseBringsItsChangesButNoLaterOnes() {
+        var alpha = "0.4.1-alpha-2380-gd50d9f49";
+
+        assertThat(Versions.passes("0.4.1", "0.4.0", alpha)).isTrue();
+        assertThat(Versions.passes("0.5.0", "0.4.0", alpha)).isFalse();
+        assertThat(Versions.passes("0.4.1-alpha-2381-g00000000", "0.4.0", alpha)).isFalse();
+    }
 }
