@@ -227,11 +227,15 @@ final class CodeFlow {
         }
         claims.putAll(identity.claims());
         claims.keySet().retainAll(Session.KEPT_CLAIMS);
+        var isKept = idToken.length() <= HINT_CHARS_MAX;
+        if (!isKept) {
+            claims.putAll(LongTokenClaims.of(identity.claims()));
+        }
         return new Session.User(
                 names.qualified(issuer, identity.name()),
                 identity.roles(),
                 claims,
-                idToken.length() > HINT_CHARS_MAX ? "" : idToken);
+                isKept ? idToken : "");
     }
 
     /**

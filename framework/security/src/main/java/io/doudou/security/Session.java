@@ -29,7 +29,7 @@ record Session(String id, int refreshes, Instant end, User user, Tokens tokens) 
     /**
      * The user, as the last ID token described them.
      *
-     * @param claims the few that a session keeps
+     * @param claims the few that a session keeps, and the {@link LongTokenClaims}
      * @param idToken for the logout at the issuer; empty when it is too long for that
      */
     record User(String name, List<String> roles, Map<String, Object> claims, String idToken) {
@@ -62,6 +62,7 @@ record Session(String id, int refreshes, Instant end, User user, Tokens tokens) 
 
     Caller caller() {
         var claims = new HashMap<>(user.claims());
+        claims.keySet().retainAll(KEPT_CLAIMS);
         var expiry = end.isBefore(tokens.expiry()) ? end : tokens.expiry();
         claims.put("exp", expiry.getEpochSecond());
         var caller =
@@ -79,7 +80,9 @@ record Session(String id, int refreshes, Instant end, User user, Tokens tokens) 
     private Optional<Object> claimOfTokens(String name) {
         return KEPT_CLAIMS.contains(name)
                 ? Optional.empty()
-                : claim(tokens.access(), name).or(() -> claim(user.idToken(), name));
+                : claim(tokens.access(), name)
+                        .or(() -> claim(user.idToken(), name))
+                        .or(() -> LongTokenClaims.find(user.claims(), name));
     }
 
     private static Optional<Object> claim(String token, String name) {

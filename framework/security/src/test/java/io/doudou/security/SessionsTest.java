@@ -81,6 +81,18 @@ class SessionsTest {
     }
 
     @Test
+    void aClaimOfAnIdTokenThatIsTooLongForTheCookieIsNotAbsentEither() throws Exception {
+        issuer.idClaims =
+                "{'sub':'ada','aud':'library','branch':7,'photo':'%s'}".formatted("x".repeat(9000));
+        issuer.accessClaims = "";
+        var node = logIn(node());
+
+        assertThat(fetch(node, "/claim?branch").body()).isEqualTo("7");
+        assertThat(fetch(node, "/claim?other").body()).isEqualTo("none");
+        assertThat(fetch(node, "/claim?photo").statusCode()).isEqualTo(500);
+    }
+
+    @Test
     void theLogSaysOnceWhyTheAccessTokenIsNotPassedOn() throws Exception {
         issuer.accessClaims = "{'sub':'ada','aud':'account'}";
         try (var log = new Warnings(BrowserSessions.class)) {
