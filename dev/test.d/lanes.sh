@@ -11,10 +11,21 @@ skips_passed=false
 # Names the committed files without the changelog, which a release dates after its lanes. Fails if a change is not committed.
 tree() { [ -z "$(git status --porcelain)" ] && git ls-tree HEAD | grep -v 'CHANGELOG.md$' | git hash-object --stdin; }
 
+# The same without the test classes that no other code names. A change of such a class can change no result but its own.
+shared_files() {
+    tree >/dev/null || return
+    { git grep -Iow '[A-Za-z0-9_]*Test' -- ':!*.md' ':!*.tsv' || true; git ls-tree -r HEAD; } | awk -F '[:\t]' '
+        function class(path) { sub(/.*\//, "", path); sub(/\.java$/, "", path); return path }
+        !/\t/ { if (class($1) != $2) named[$2] = 1; next }
+        $2 == "CHANGELOG.md" { next }
+        $2 !~ /src\/test\/java\/.*Test\.java$/ || $2 ~ /^examples\// || class($2) in named' | git hash-object --stdin
+}
+
 # Runs a command as a lane: its name, the command. A failed lane hides none of those after it.
 lane() {
     local name=$1 begin=$SECONDS output tested record
-    tested=$(tree) || tested=
+    local files=${files:-tree}
+    tested=$($files) || tested=
     record=$records/$tested/${name//[ \/]/-}
     if $skips_passed && [ -n "$tested" ] && [ -f "$record" ]; then
         echo "passed $(cat "$record")  $name" >>"$folder/times"
@@ -26,11 +37,22 @@ lane() {
         rm -f "$record"
         echo "FAILED: $name" >>"$folder/failed"
         note_causes "$output"
-    elif [ -n "$tested" ] && [ "$tested" = "$(tree)" ]; then
+    elif [ -n "$tested" ] && [ "$tested" = "$($files)" ]; then
         mkdir -p "${record%/*}" && date '+%Y-%m-%d %H:%M' >"$record"
     fi
     printf '%s to %s  %s\n' "$(clock $begin)" "$(clock $SECONDS)" "$name" >>"$folder/times"
 }
+
+# The same for a lane of dev/test, which also remembers each class.
+test_lane() {
+    local shared tested
+    tested=$(tree) && shared=$records/$(shared_files)/classes || shared=
+    PASSED_CLASSES=$shared SKIPS_PASSED=$skips_passed lane "$@"
+    [ -z "$shared" ] || [ "$tested" = "$(tree)" ] || rm -rf "$shared"
+}
+
+# The same for a lane that uses no test class, or only those that its script names.
+product_lane() { files=shared_files lane "$@"; }
 
 # The same for a step that later lanes need, and that is never skipped.
 step() { skips_passed=false lane "$@"; }
@@ -79,21 +101,21 @@ lanes_of_ci() {
     step 'dev/test build' without_optional_programs dev/test build
     [ ! -s "$folder/failed" ] || return 0
     beside step 'dev/tools' dev/tools
-    lane 'dev/test' without_optional_programs dev/test
-    lane 'dev/test thorough' without_optional_programs dev/test --built thorough
+    test_lane 'dev/test' without_optional_programs dev/test
+    test_lane 'dev/test thorough' without_optional_programs dev/test --built thorough
     await_lanes
 
     # The tests of real servers wait much of their time, and begin further JVMs only while processors are idle.
     beside other_checks
-    lane "dev/test $*" dev/test --built "$@"
+    test_lane "dev/test $*" dev/test --built "$@"
     await_lanes
 }
 
 other_checks() {
     if [ -d ../shared/released ]; then
-        lane 'earlier releases' ../shared/released/check.sh .
+        product_lane 'earlier releases' ../shared/released/check.sh .
     else
         echo 'NOT RUN programs and data of earlier releases, which are in ../shared/released; dev/test thorough compared their names' >>"$folder/times"
     fi
-    lane 'dev/site' dev/site
+    product_lane 'dev/site' dev/site
 }

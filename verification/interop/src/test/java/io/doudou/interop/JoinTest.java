@@ -8,6 +8,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -79,6 +81,7 @@ class JoinTest {
     @Tag("long")
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    @Execution(ExecutionMode.CONCURRENT)
     void nobodyIsSuspectedForTenMinutes() {
         assertStable(Duration.ofMinutes(10), sixMembers());
     }
@@ -114,6 +117,7 @@ class JoinTest {
     @Tag("long")
     @Test
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    @Execution(ExecutionMode.CONCURRENT)
     void nobodyIsSuspectedForTenMinutesInTheDialectOfGoDoudou() {
         assertStable(Duration.ofMinutes(10), sixMembersOfGoDoudou());
     }

@@ -30,6 +30,10 @@ record BuiltModule(Path root, String name) {
         return root.resolve(name);
     }
 
+    Path sourceOf(String testClass) {
+        return folder().resolve("src/test/java/" + testClass.replace('.', '/') + ".java");
+    }
+
     List<Path> classPath() throws IOException {
         var target = folder().resolve("target");
         var path = new ArrayList<Path>();

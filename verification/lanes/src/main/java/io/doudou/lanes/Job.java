@@ -26,8 +26,12 @@ record Job(BuiltModule module, Lane lane, int part, List<String> classes) {
         return file(".log");
     }
 
-    /** Has a {@link ClassResult} for each class that has ended. */
-    Path results() {
+    /** One for each class that has ended. */
+    List<ClassResult> readResults() throws IOException {
+        return Files.readAllLines(results()).stream().map(ClassResult::parse).toList();
+    }
+
+    private Path results() {
         return file(".tsv");
     }
 

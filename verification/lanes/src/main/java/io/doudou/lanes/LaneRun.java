@@ -15,14 +15,21 @@ import java.util.stream.Stream;
  * Runs the tests that modules have in some lanes, and records the time of each class.
  *
  * @param turn empty to run all tests
+ * @param passed empty to keep no record
  */
-record LaneRun(Path root, List<Lane> lanes, Optional<Integer> turn, PrintStream out) {
+record LaneRun(
+        Path root,
+        List<Lane> lanes,
+        Optional<Integer> turn,
+        Optional<PassedClasses> passed,
+        PrintStream out) {
 
     private static final int JOBS_PER_CORE_MAX = 3;
 
     /**
      * The arguments are lanes with commas between them, and then the folders of modules. The system
-     * property {@code turn} may have the number for {@link Turns}.
+     * property {@code turn} may have the number for {@link Turns}, and {@code passed} and {@code
+     * skipsPassed} the values of {@link PassedClasses}.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Runtime.getRuntime()
@@ -34,23 +41,55 @@ record LaneRun(Path root, List<Lane> lanes, Optional<Integer> turn, PrintStream 
                                                 .forEach(ProcessHandle::destroy)));
         var lanes = Stream.of(arguments[0].split(",")).map(Lane::named).toList();
         var turn = Optional.ofNullable(Integer.getInteger("turn"));
-        var run = new LaneRun(Path.of("").toAbsolutePath(), lanes, turn, System.out);
+        var passed =
+                Optional.of(System.getProperty("passed", ""))
+                        .filter(it -> !it.isEmpty())
+                        .map(
+                                it ->
+                                        new PassedClasses(
+                                                Path.of(it), Boolean.getBoolean("skipsPassed")));
+        var run = new LaneRun(Path.of("").toAbsolutePath(), lanes, turn, passed, System.out);
         System.exit(run.passes(Stream.of(arguments).skip(1).toList()) ? 0 : 1);
     }
 
     boolean passes(List<String> modules) throws IOException, InterruptedException {
+        var all = jobs(modules);
+        if (all.isEmpty()) {
+            out.println("This lane has no tests in these modules.");
+            return false;
+        }
         var scheduler = scheduler();
         var times = new RecordedTimes(root.resolve("dev/test.d/times.tsv"));
-        var all = jobs(modules);
         var leftOut = new ArrayList<String>();
         var selected = turn.map(it -> new Turns(it, times).select(all, leftOut::add)).orElse(all);
-        var jobs =
-                times.arrange(selected, modules.size() == 1 ? scheduler.least() : scheduler.most());
+        var places = modules.size() == 1 ? scheduler.least() : scheduler.most();
+        var jobs = times.arrange(withoutPassed(selected), places);
         var report = new Report(out, jobs.size());
         leftOut.forEach(name -> report.remark("NOT RUN in this turn: " + name));
-        scheduler.run(jobs, report);
+        scheduler.run(jobs, (job, status) -> ended(job, status, report));
         Files.write(root.resolve("target/times-" + lanes.getFirst() + ".tsv"), report.times());
         return report.finish();
+    }
+
+    private List<Job> withoutPassed(List<Job> jobs) throws IOException {
+        var remaining = passed.isPresent() ? passed.get().begin(jobs) : jobs;
+        if (classes(remaining) < classes(jobs)) {
+            out.printf(
+                    "%d of %d classes have passed before, with the same files%n",
+                    classes(jobs) - classes(remaining), classes(jobs));
+        }
+        return remaining;
+    }
+
+    private static int classes(List<Job> jobs) {
+        return jobs.stream().mapToInt(job -> job.classes().size()).sum();
+    }
+
+    private void ended(Job job, int status, Report report) throws IOException {
+        report.add(job, status);
+        if (passed.isPresent()) {
+            passed.get().add(job, status);
+        }
     }
 
     private Scheduler scheduler() {

@@ -62,12 +62,17 @@ final class RecordedTimes {
     List<Job> arrange(List<Job> jobs, int places) {
         var share = jobs.stream().mapToDouble(this::of).sum() / places;
         return jobs.stream()
-                .flatMap(job -> divide(job, parts(of(job), share)).stream())
+                .flatMap(job -> divide(job, parts(job, share)).stream())
                 .sorted(Comparator.<Job>comparingDouble(this::of).reversed())
                 .toList();
     }
 
-    private static int parts(double seconds, double share) {
+    /** A class of the long lane takes minutes, so each is worth a JVM. */
+    private int parts(Job job, double share) {
+        if (job.lane() == Lane.LONG) {
+            return job.classes().size();
+        }
+        var seconds = of(job);
         return (int)
                 Math.max(1, Math.min(Math.rint(seconds / share), seconds / SECONDS_OF_PART_MIN));
     }

@@ -35,7 +35,7 @@ final class Report {
     void add(Job job, int status) throws IOException {
         int before = problems.size();
         int passedBefore = passed;
-        var results = Files.readAllLines(job.results()).stream().map(ClassResult::parse).toList();
+        var results = job.readResults();
         results.forEach(result -> add(job, result));
         noteEarlyEnd(job, status, results);
         new String(Files.readAllBytes(job.output()), UTF_8)
@@ -92,9 +92,6 @@ final class Report {
 
     /** Returns whether the lane has passed. */
     boolean finish() {
-        if (jobs == 0) {
-            problems.add("This lane has no tests in these modules.");
-        }
         out.println();
         problems.stream().limit(PROBLEMS_SHOWN).forEach(out::println);
         remarks.forEach(out::println);

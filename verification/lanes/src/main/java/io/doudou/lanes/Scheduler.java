@@ -27,7 +27,11 @@ record Scheduler(int least, int most) {
 
     private record Ended(Job job, int status) {}
 
-    void run(List<Job> jobs, Report report) throws IOException, InterruptedException {
+    interface Listener {
+        void ended(Job job, int status) throws IOException;
+    }
+
+    void run(List<Job> jobs, Listener listener) throws IOException, InterruptedException {
         var machine = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
         var waiting = new ArrayDeque<>(jobs);
         var ends = new LinkedBlockingQueue<Ended>();
@@ -42,7 +46,7 @@ record Scheduler(int least, int most) {
             idle = ended == null && load < BUSY;
             if (ended != null) {
                 running--;
-                report.add(ended.job(), ended.status());
+                listener.ended(ended.job(), ended.status());
             }
         }
     }

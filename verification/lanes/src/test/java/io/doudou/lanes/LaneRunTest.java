@@ -27,6 +27,8 @@ class LaneRunTest {
 
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
+    private Optional<PassedClasses> passed = Optional.empty();
+
     @TempDir private Path root;
 
     @BeforeEach
@@ -116,6 +118,33 @@ class LaneRunTest {
     }
 
     @Test
+    void aReleaseContinuesWithTheClassesThatHaveFailedOrChanged() throws Exception {
+        passed = Optional.of(new PassedClasses(root.resolve("passed"), true));
+        module("same", "@Test void passes() {}");
+        module("changes", "@Test void passes() {}");
+        module("fails", "@Test void fails() { throw new Error(); }");
+        assertThat(passes(Lane.DEFAULT, "same", "changes", "fails")).isFalse();
+
+        output.reset();
+        module("changes", "@RepeatedTest(2) void passes() {}");
+        assertThat(passes(Lane.DEFAULT, "same", "changes", "fails")).isFalse();
+        assertThat(output()).contains("1 of 3 classes have passed before", "2 passed, 1 failed");
+        assertThat(passes(Lane.DEFAULT, "same", "changes")).isTrue();
+    }
+
+    @Test
+    void ciRunsAClassAgainAndAFailureWithdrawsItsPass() throws Exception {
+        passed = Optional.of(new PassedClasses(root.resolve("passed"), false));
+        module("a", "@Test void t() { assert !new java.io.File(\"broken\").exists(); }");
+        assertThat(passes(Lane.DEFAULT, "a")).isTrue();
+        write("a/broken", "");
+        assertThat(passes(Lane.DEFAULT, "a")).isFalse();
+
+        passed = Optional.of(new PassedClasses(root.resolve("passed"), true));
+        assertThat(passes(Lane.DEFAULT, "a")).isFalse();
+    }
+
+    @Test
     void theLongestJobComesFirstAndIsDividedWithoutLosingAClass() throws Exception {
         write(
                 "times.tsv",
@@ -158,7 +187,11 @@ class LaneRunTest {
 
     private boolean passes(Lane lane, String... modules) throws IOException, InterruptedException {
         return new LaneRun(
-                        root, List.of(lane), Optional.empty(), new PrintStream(output, true, UTF_8))
+                        root,
+                        List.of(lane),
+                        Optional.empty(),
+                        passed,
+                        new PrintStream(output, true, UTF_8))
                 .passes(List.of(modules));
     }
 

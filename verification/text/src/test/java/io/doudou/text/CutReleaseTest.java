@@ -57,8 +57,7 @@ class CutReleaseTest {
                         "check.sh .",
                         "site ")
                 .contains(LONG, "test --built timing", "soak --only nodes,redis,nats,consul")
-                .endsWith(
-                        "soak --only database", "soak --only once", "test text", "package --sign");
+                .endsWith("soak --only database,once", "test text", "package --sign");
         assertThat(folder.output("tree/dev/version")).isEqualTo("7.1.0");
     }
 
@@ -69,7 +68,7 @@ class CutReleaseTest {
 
         assertThat(failed.code()).isOne();
         assertThat(failed.output()).contains("FAILED: dev/test long", "Nothing was released");
-        assertThat(ran()).endsWith("soak --only once");
+        assertThat(ran()).endsWith("soak --only database,once");
         assertThat(folder.output("tree/dev/version")).contains("-alpha-");
 
         folder.write("fails", "");
@@ -91,6 +90,21 @@ class CutReleaseTest {
     }
 
     @Test
+    void aChangedTestClassRepeatsTheSoakOnlyIfOtherCodeNamesIt() throws Exception {
+        commitTest("SharedTest", "{}");
+        commitTest("OwnTest", "extends SharedTest {}");
+        run("dev/cut-release --check");
+
+        commitTest("OwnTest", "extends SharedTest { int changed; }");
+        run("dev/cut-release --check");
+        assertThat(ran()).contains(LONG).doesNotContain("soak --only database,once");
+
+        commitTest("SharedTest", "{ int changed; }");
+        run("dev/cut-release --check");
+        assertThat(ran()).contains(LONG, "soak --only database,once");
+    }
+
+    @Test
     void ciRunsEveryLaneAgainAndAFailureWithdrawsAnEarlierPass() throws Exception {
         run(".ci/run");
         folder.write("fails", "site \n");
@@ -108,6 +122,11 @@ class CutReleaseTest {
         Files.delete(home.resolve("tree/New.java"));
         run("dev/cut-release --check");
         assertThat(ran()).contains("site ");
+    }
+
+    private void commitTest(String name, String rest) throws Exception {
+        folder.write("tree/a/src/test/java/" + name + ".java", "class " + name + " " + rest);
+        folder.output("cd tree && git add . && git commit -q -m test");
     }
 
     private ScriptFolder.Result run(String command) throws Exception {

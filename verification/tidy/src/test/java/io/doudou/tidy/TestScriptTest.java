@@ -16,6 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.spi.ToolProvider;
 
@@ -124,6 +125,22 @@ class TestScriptTest {
         assertThat(compiled).doesNotExist();
         assertThat(unpacked).doesNotExist();
         assertThat(folder.resolve("arguments")).content().doesNotContain("unchecked");
+    }
+
+    @Test
+    void theThoroughLaneKeepsAModuleUntilOneOfItsClassesIsNewerThanTheLinters() throws Exception {
+        var compiled = root.resolve("plugins/nats/target/test-classes/A.class");
+        test("build");
+        write(root.resolve("plugins/nats/target/maven-status/inputFiles.lst"), "");
+        write(compiled, "");
+        Files.setLastModifiedTime(compiled, FileTime.fromMillis(0));
+        test("build");
+        assertThat(compiled).exists();
+
+        var linted = Files.getLastModifiedTime(root.resolve("target/linted")).toInstant();
+        Files.setLastModifiedTime(compiled, FileTime.from(linted.plusSeconds(2)));
+        test("build");
+        assertThat(compiled).doesNotExist();
     }
 
     @Test
