@@ -11,14 +11,20 @@ skips_passed=false
 # Names the committed files without the changelog, which a release dates after its lanes. Fails if a change is not committed.
 tree() { [ -z "$(git status --porcelain)" ] && git ls-tree HEAD | grep -v 'CHANGELOG.md$' | git hash-object --stdin; }
 
-# The same without the test classes that no other code names. A change of such a class can change no result but its own.
+# Names the committed files that may change the result of any test. That leaves out those which the runner tracks for each class:
+# test classes that no other code names, and the fixtures of a module whose tests no other module and no soak uses.
 shared_files() {
+    local used
     tree >/dev/null || return
-    { git grep -Iow '[A-Za-z0-9_]*Test' -- ':!*.md' ':!*.tsv' || true; git ls-tree -r HEAD; } | awk -F '[:\t]' '
-        function class(path) { sub(/.*\//, "", path); sub(/\.java$/, "", path); return path }
-        !/\t/ { if (class($1) != $2) named[$2] = 1; next }
-        $2 == "CHANGELOG.md" { next }
-        $2 !~ /src\/test\/java\/.*Test\.java$/ || $2 ~ /^examples\// || class($2) in named' | git hash-object --stdin
+    used=$({ git grep -l '<goal>test-jar' -- '*/pom.xml' || true; } | sed 's/pom.xml$/|/' | tr -d '\n')
+    { git grep -Iow '[A-Za-z0-9_]*Test' -- ':!*.md' ':!*.tsv' || true; git ls-tree -r HEAD; } |
+        awk -F '[:\t]' -v "used=^(${used}framework/data/|verification/shop/)" '
+            function class(path) { sub(/.*\//, "", path); sub(/\.java$/, "", path); return path }
+            !/\t/ { if (class($1) != $2) named[$2] = 1; next }
+            $2 == "CHANGELOG.md" || $2 == "dev/test.d/times.tsv" { next }
+            $2 !~ /\/src\/test\/java\// || $2 ~ /^examples\/|\/resources\// { print; next }
+            $2 ~ /Test\.java$/ { if (class($2) in named) print; next }
+            $2 ~ used' | git hash-object --stdin
 }
 
 # Runs a command as a lane: its name, the command. A failed lane hides none of those after it.

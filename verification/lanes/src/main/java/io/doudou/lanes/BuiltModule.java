@@ -34,6 +34,16 @@ record BuiltModule(Path root, String name) {
         return folder().resolve("src/test/java/" + testClass.replace('.', '/') + ".java");
     }
 
+    /** The sources beside the test classes, which any of these may use. */
+    List<Path> fixtures() throws IOException {
+        try (var files = Files.walk(folder().resolve("src/test/java"))) {
+            return files.filter(Files::isRegularFile)
+                    .filter(it -> !it.toString().endsWith("Test.java"))
+                    .sorted()
+                    .toList();
+        }
+    }
+
     List<Path> classPath() throws IOException {
         var target = folder().resolve("target");
         var path = new ArrayList<Path>();

@@ -1,5 +1,6 @@
 package io.doudou.lanes;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,8 @@ import java.util.UUID;
 /**
  * Remembers which test classes have passed, so that a release continues with the others.
  *
- * @param folder stands for all files of the tree except the test classes that no other file uses
+ * @param folder stands for the files that may change the result of any test; {@code
+ *     dev/test.d/lanes.sh} names it
  * @param skips false to run every class, and only write the record
  */
 record PassedClasses(Path folder, boolean skips) {
@@ -51,9 +53,14 @@ record PassedClasses(Path folder, boolean skips) {
         }
     }
 
+    /** The file that says that a class has passed with its present source and fixtures. */
     private Path mark(Job job, String testClass) throws IOException {
-        var source = Files.readAllBytes(job.module().sourceOf(testClass));
-        return folder(job).resolve(testClass + "-" + UUID.nameUUIDFromBytes(source));
+        var sources = new ByteArrayOutputStream();
+        Files.copy(job.module().sourceOf(testClass), sources);
+        for (var fixture : job.module().fixtures()) {
+            Files.copy(fixture, sources);
+        }
+        return folder(job).resolve(testClass + "-" + UUID.nameUUIDFromBytes(sources.toByteArray()));
     }
 
     private Path folder(Job job) {

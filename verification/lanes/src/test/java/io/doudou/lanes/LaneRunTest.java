@@ -130,6 +130,11 @@ class LaneRunTest {
         assertThat(passes(Lane.DEFAULT, "same", "changes", "fails")).isFalse();
         assertThat(output()).contains("1 of 3 classes have passed before", "2 passed, 1 failed");
         assertThat(passes(Lane.DEFAULT, "same", "changes")).isTrue();
+
+        output.reset();
+        write("same/src/test/java/Fixture.java", "class Fixture {}");
+        assertThat(passes(Lane.DEFAULT, "same", "changes")).isTrue();
+        assertThat(output()).contains("[1/1] same: 1 passed");
     }
 
     @Test

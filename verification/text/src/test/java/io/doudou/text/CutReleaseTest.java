@@ -77,6 +77,14 @@ class CutReleaseTest {
     }
 
     @Test
+    void aZipThatFailsItsTestLeavesNoReleaseCommit() throws Exception {
+        folder.write("fails", "package \n");
+
+        assertThat(run("dev/cut-release").code()).isOne();
+        assertThat(folder.output("tree/dev/version")).contains("-alpha-");
+    }
+
+    @Test
     void aRunOfCiCountsButOnlyForItsTree() throws Exception {
         assertThat(run(".ci/run").code()).isZero();
         assertThat(run("dev/cut-release --check").code()).isZero();
