@@ -32,6 +32,7 @@ final class GroupPosition {
     /** Whether the server had the group at the last attempt to join it. */
     private boolean hadGroup;
 
+    private boolean hasCreated;
     private volatile boolean isStored;
 
     GroupPosition(
@@ -83,8 +84,20 @@ final class GroupPosition {
                     .missing(member, OperatorReports.group(stream.stream(), member.group()));
         }
         start = start.equals(NEXT_ENTRY) ? joined.get().newest() : start;
+        hasCreated |= joined.get().isNew();
+        if (!isStored && hasCreated) {
+            deferredAt.ifPresent(this::checkLateStart);
+        }
         isStored = true;
         reportTrimmed();
+    }
+
+    private void checkLateStart(Instant subscribed) {
+        if (!stream.isCompleteSince(subscribed, broker.ticker().now())) {
+            gap(
+                    OptionalLong.empty(),
+                    "Redis did not keep them until the subscription could reach it");
+        }
     }
 
     /** Reports the entries that were trimmed before the group read them. */

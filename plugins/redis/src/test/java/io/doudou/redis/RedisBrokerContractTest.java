@@ -133,6 +133,26 @@ class RedisBrokerContractTest extends BrokerContract
                                             "1")));
 
             assertThat(got.take()).isEqualTo("1");
+            assertThat(broker.incidents().orElseThrow().gaps()).isEmpty();
+        }
+    }
+
+    @Test
+    void aQueueThatIsCreatedAfterAnOutageReportsWhatWasTrimmedMeanwhile() throws Exception {
+        var key = "doudou:topic:orders";
+        try (var broker = openCutOff()) {
+            var got = received(broker, "orders", BILLING);
+            server.client()
+                    .execute(
+                            List.of(
+                                    Command.of("CONFIG", "SET", "min-replicas-to-write", "0"),
+                                    Command.of("XADD", key, "*", "header", "{}", "body", "1"),
+                                    Command.of("XADD", key, "*", "header", "{}", "body", "2"),
+                                    Command.of("XTRIM", key, "MAXLEN", "1")));
+
+            assertThat(got.take()).isEqualTo("2");
+            assertThat(broker.incidents().orElseThrow().gaps())
+                    .containsExactly(new Incidents.Gaps("orders", "billing", 1, 0));
         }
     }
 

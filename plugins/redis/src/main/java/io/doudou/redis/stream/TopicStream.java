@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -209,6 +210,25 @@ public final class TopicStream {
                         "XREVRANGE", stream(), EntryId.before(time).toString(), "-", "COUNT", "1");
         var found = redis.execute(range).list();
         return found.isEmpty() ? new EntryId(0, 0) : StreamMessage.of(found.getFirst(), 0).id();
+    }
+
+    /**
+     * Whether the stream surely has all entries since a time. Other groups trim what they have
+     * processed, and a stream without groups expires; Redis does not say up to which id.
+     */
+    public boolean isCompleteSince(Instant time, Instant now) {
+        var none = new EntryId(0, 0);
+        var info = redis.execute(Command.of("XINFO", "STREAM", stream())).map();
+        var newest = EntryId.of(Objects.requireNonNull(info.get("last-generated-id")).text());
+        var hasOnlyOlder = !newest.equals(none) && newest.compareTo(EntryId.before(time)) <= 0;
+        if (hasOnlyOlder || !lastBefore(time).equals(none)) {
+            return true;
+        }
+        // Servers before Redis 7 lack this count.
+        var added = info.get("entries-added");
+        var length = Objects.requireNonNull(info.get("length")).number();
+        var isUntrimmed = added == null ? newest.equals(none) : added.number() == length;
+        return isUntrimmed && (isForeign() || now.isBefore(time.plus(UNSUBSCRIBED_TTL)));
     }
 
     /** The number of entries that were trimmed before the group read them, since the last call. */
