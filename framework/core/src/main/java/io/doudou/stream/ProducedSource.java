@@ -24,6 +24,9 @@ final class ProducedSource<T> implements Source<T> {
     /** Values in {@link #made}. */
     private final AtomicInteger pendingCount = new AtomicInteger();
 
+    /** The threads in {@link #awaitSpace}: a producer may pass its sink to others. */
+    private final Queue<Thread> waiting = new ConcurrentLinkedQueue<>();
+
     private volatile int ahead;
     private volatile @Nullable Thread thread;
     private volatile @Nullable Thread reader;
@@ -81,7 +84,7 @@ final class ProducedSource<T> implements Source<T> {
             next = awaitNext();
         }
         if (pendingCount.decrementAndGet() == ahead / 2) {
-            LockSupport.unpark(thread);
+            wakeProducers();
         }
         return closed ? new End<>(null) : next;
     }
@@ -123,11 +126,22 @@ final class ProducedSource<T> implements Source<T> {
 
     /** Waits until half of the buffer is free, so that both sides work in larger batches. */
     private void awaitSpace() throws InterruptedException {
-        while (pendingCount.get() > ahead / 2 && !closed) {
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
+        waiting.add(Thread.currentThread());
+        try {
+            while (pendingCount.get() > ahead / 2 && !closed) {
+                if (Thread.interrupted()) {
+                    throw new InterruptedException();
+                }
+                LockSupport.park(this);
             }
-            LockSupport.park(this);
+        } finally {
+            waiting.remove(Thread.currentThread());
+        }
+    }
+
+    private void wakeProducers() {
+        for (var each : waiting) {
+            LockSupport.unpark(each);
         }
     }
 
@@ -146,6 +160,7 @@ final class ProducedSource<T> implements Source<T> {
         if (producing != null) {
             producing.interrupt();
         }
+        wakeProducers();
     }
 
     /** A value or the end, from the producer to the reader. */

@@ -87,7 +87,7 @@ public interface Source<T> extends Iterable<T>, AutoCloseable {
         void produce(Sink<T> sink) throws Exception;
     }
 
-    /** Receives the values of a producer. Confined to the producer's thread. */
+    /** Receives the values of a producer. Any thread may use it until the producer returns. */
     interface Sink<T> {
 
         /**

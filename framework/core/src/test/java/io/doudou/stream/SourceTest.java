@@ -37,6 +37,30 @@ class SourceTest {
         }
     }
 
+    @Test
+    void anotherThreadMayPutValuesAndEndsWhenTheSourceIsClosed() throws Exception {
+        var ended = new CountDownLatch(1);
+        try (var source =
+                Source.<Integer>from(
+                        sink ->
+                                Thread.ofVirtual()
+                                        .start(() -> countUntilClosed(sink, ended))
+                                        .join())) {
+            for (int i = 0; i < 1000; i++) {
+                assertThat(source.next()).isEqualTo(i);
+            }
+        }
+        ended.await();
+    }
+
+    private static void countUntilClosed(Source.Sink<Integer> sink, CountDownLatch ended) {
+        try {
+            count(sink, Integer.MAX_VALUE);
+        } catch (InterruptedException closed) {
+            ended.countDown();
+        }
+    }
+
     private static void count(Source.Sink<Integer> sink, int to) throws InterruptedException {
         for (int i = 0; i < to; i++) {
             sink.put(i);
