@@ -159,11 +159,14 @@ public final class Caller {
     /**
      * Returns a claim as a string; empty only if the login does not have it. A number has its
      * decimal digits, such as {@code 3}; a boolean, a list and a map are JSON.
+     *
+     * @throws IllegalStateException if its exact value is not known, as for a number beyond {@code
+     *     long}
      */
     public Optional<String> claim(String key) {
         return Optional.ofNullable(claims.get(key))
                 .or(() -> further == null ? Optional.empty() : further.apply(key))
-                .map(ClaimText::of);
+                .map(value -> ClaimText.of(key, value));
     }
 
     /**

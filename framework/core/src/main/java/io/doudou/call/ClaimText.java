@@ -9,9 +9,19 @@ import java.util.Map;
 /** Writes the value of any claim as a string. */
 final class ClaimText {
 
+    /** From here on, different integers are the same {@code double}. */
+    private static final double ROUNDED_MIN = 0x1p53;
+
     private ClaimText() {}
 
-    static String of(Object value) {
+    static String of(String name, Object value) {
+        if (value instanceof Double number && Math.abs(number) >= ROUNDED_MIN) {
+            throw new IllegalStateException(
+                    "the claim "
+                            + name
+                            + " is a number too large to read exactly; let the issuer send it as a"
+                            + " string");
+        }
         try {
             return switch (value) {
                 // Issuers and JSON parsers differ in whether an id is 3, 3.0 or 3E0.

@@ -1,6 +1,7 @@
 package io.doudou.call;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
 
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,15 @@ class CallerTest {
         var cook = Caller.named("cook").withClaims(Map.of("restaurant", value));
 
         assertThat(cook.claim("restaurant")).contains(text);
+    }
+
+    @Test
+    void aNumberThatTheParserHasRoundedIsNotTakenForAnotherId() {
+        var cook =
+                Caller.named("cook").withClaims(Map.of("rounded", 1e19, "exact", Long.MAX_VALUE));
+
+        assertThatThrownBy(() -> cook.claim("rounded")).hasMessageContaining("as a string");
+        assertThat(cook.claim("exact")).contains("9223372036854775807");
     }
 
     @Test
