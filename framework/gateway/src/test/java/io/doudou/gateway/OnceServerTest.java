@@ -44,6 +44,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A method with {@code @Once}, as callers that repeat a key see it. */
@@ -91,6 +92,11 @@ class OnceServerTest {
             case "scope" -> CallScope.current().with(KEY, sent).call(() -> next.handle(request));
             case "baggage" -> next.handle(request.with("baggage", KEY + "=" + sent));
             case "remove" -> next.handle(request.without(KEY));
+            case "remove-on-another-thread" -> {
+                var task = new FutureTask<>(() -> next.handle(request.without(KEY)));
+                Thread.ofVirtual().start(task);
+                yield task.get();
+            }
             case "set" -> next.handle(request.with(KEY, "the-same-for-" + request.query()));
             default -> next.handle(request);
         };
@@ -314,7 +320,7 @@ class OnceServerTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"scope", "baggage", "remove"})
+    @ValueSource(strings = {"scope", "baggage", "remove", "remove-on-another-thread"})
     void aFilterCannotTurnTheKeyOff(String filter) throws Exception {
         pay(5, KEY, key, "X-Filter", filter);
         var again = pay(5, KEY, key, "X-Filter", filter);

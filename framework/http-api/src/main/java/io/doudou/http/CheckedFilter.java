@@ -5,6 +5,7 @@ import io.doudou.fault.Fault;
 import io.doudou.http.form.UploadForm;
 import io.doudou.http.items.ItemLines;
 import io.doudou.http.text.HeaderNames;
+import io.doudou.http.text.IdempotencyKey;
 import io.doudou.http.text.PathVariables;
 import io.doudou.http.text.Percent;
 
@@ -114,7 +115,19 @@ public final class CheckedFilter implements Filter {
                         : request;
         return filter.filter(
                 shown,
-                passed -> next.handle(withUsableBody(request, shown, checked(shown, passed))));
+                passed ->
+                        next.handle(
+                                withUsableBody(
+                                        request, shown, checked(shown, withKey(shown, passed)))));
+    }
+
+    /** A filter may choose another idempotency key, but without any, {@code @Once} would be off. */
+    private Request withKey(Request before, Request after) {
+        if (relays || !route.isOnce() || after.headers().first(IdempotencyKey.HEADER).isPresent()) {
+            return after;
+        }
+        var keys = before.headers().all(IdempotencyKey.HEADER);
+        return keys.size() == 1 ? after.with(IdempotencyKey.HEADER, keys.getFirst()) : after;
     }
 
     /** A stream with marks was put there by a filter, and may be read and reset. */
