@@ -85,6 +85,17 @@ class OneFileTest {
     }
 
     @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "  // DEFAULTS 0.3.0",
+                "//\tDEFAULTS  0.3.0// why",
+                "// DEFAULTS\u00a00.3.0\u00a0"
+            })
+    void anySpacesMayStandAroundTheDefaults(String line) throws IOException {
+        assertThat(file(line + "\nclass Hello {}").defaults()).contains(new ReleaseNumber(0, 3, 0));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {" 4", " 0.4.x", " 99.0.0", " 0.3.0\n//DEFAULTS 0.4.0"})
     void defaultsThatAreNotOneKnownReleaseAreRefused(String rest) {
         assertThatThrownBy(() -> compiled("//DEFAULTS" + rest + "\nclass Hello {}"))

@@ -27,7 +27,8 @@ public record JavaFile(Path path, String text, List<Coordinates> libraries) {
     private static final String DEPENDENCIES = "//DEPS ";
 
     /** Formatters add the space. Without a number, the line is an ordinary comment. */
-    private static final Pattern DEFAULTS = Pattern.compile("// ?DEFAULTS\\s+(\\d.*?)(?:\\s//.*)?");
+    private static final Pattern DEFAULTS =
+            Pattern.compile("\\h*//\\h*DEFAULTS\\h+(\\d.*?)\\h*(?://.*)?");
 
     /** Commas and spaces separate libraries, except within a version range. */
     private static final Pattern WORD =

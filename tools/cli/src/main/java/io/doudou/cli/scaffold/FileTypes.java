@@ -29,7 +29,7 @@ record FileTypes(String packageName, String header, List<String> imports, List<T
 
     /** Directives for tools that run a file, such as {@code //DEPS}. */
     private static final Pattern DIRECTIVE =
-            Pattern.compile("(//[A-Z_]+ |// DEFAULTS\\s+\\d|///?(usr|bin)/).*");
+            Pattern.compile("(//[A-Z_]+ |\\h*//\\h*DEFAULTS\\h+\\d|///?(usr|bin)/).*");
 
     /**
      * One type.
