@@ -52,7 +52,8 @@ class SteadyServiceTest {
         assertSteady("mucp", Duration.ofSeconds(20));
     }
 
-    @Tag("long")
+    /** The calls keep their rate whatever the machine can do, so it must be idle. */
+    @Tag("timing")
     @ParameterizedTest
     @ValueSource(strings = {"mucp", "http"})
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
