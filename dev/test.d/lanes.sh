@@ -6,6 +6,8 @@ trap 'rm -rf "$folder"' EXIT
 touch "$folder"/{times,failed,causes}
 # All clones of a user share it, so a run of CI counts for a release.
 records=$HOME/.cache/doudou/passed
+# A committed copy of one tree's record, with which another machine continues.
+saved=dev/test.d/passed.tsv
 skips_passed=false
 
 # Names the committed files without the changelog, which a release dates after its lanes. Fails if a change is not committed.
@@ -15,16 +17,27 @@ tree() { [ -z "$(git status --porcelain)" ] && git ls-tree HEAD | grep -v 'CHANG
 # test classes that no other code names, and the fixtures of a module whose tests no other module and no soak uses.
 shared_files() {
     local used
+    # Only the text rules and the site read these pages and the files that keep this record.
+    local unread="CHANGELOG.md|CONTRIBUTING.md|docs/releasing.md|dev/cut-release|dev/test.d/(lanes.sh|times.tsv)|$saved"
     tree >/dev/null || return
     used=$({ git grep -l '<goal>test-jar' -- '*/pom.xml' || true; } | sed 's/pom.xml$/|/' | tr -d '\n')
     { git grep -Iow '[A-Za-z0-9_]*Test' -- ':!*.md' ':!*.tsv' || true; git ls-tree -r HEAD; } |
-        awk -F '[:\t]' -v "used=^(${used}framework/data/|verification/shop/)" '
+        awk -F '[:\t]' -v "used=^(${used}framework/data/|verification/shop/)" -v "unread=^($unread)\$" '
             function class(path) { sub(/.*\//, "", path); sub(/\.java$/, "", path); return path }
             !/\t/ { if (class($1) != $2) named[$2] = 1; next }
-            $2 == "CHANGELOG.md" || $2 == "dev/test.d/times.tsv" { next }
+            $2 ~ unread { next }
             $2 !~ /\/src\/test\/java\// || $2 ~ /^examples\/|\/resources\// { print; next }
             $2 ~ /Test\.java$/ { if (class($2) in named) print; next }
             $2 ~ used' | git hash-object --stdin
+}
+
+# A record of this machine wins, because it may know of a later failure.
+load_record() {
+    local shared file text
+    [ -f "$saved" ] && shared=$(shared_files) && [ ! -d "$records/$shared" ] || return 0
+    while IFS=$'\t' read -r file text; do
+        [[ $file != "$shared"/* || $file == *..* ]] || { mkdir -p "$records/${file%/*}" && echo "$text" >"$records/$file"; }
+    done <"$saved"
 }
 
 # Runs a command as a lane: its name, the command. A failed lane hides none of those after it.
@@ -100,6 +113,7 @@ without_optional_programs() {
 # What every change must pass. The first step compiles with the linters, and all lanes use those classes.
 # The arguments are those of dev/test for the systems lane.
 lanes_of_ci() {
+    load_record
     JAVA_HOME=$(dev/jdk)
     # Maven ends before the second stage of the JIT would pay off, also in the projects that tests create.
     export JAVA_HOME MAVEN_OPTS='-XX:TieredStopAtLevel=1 -XX:+UseSerialGC'
@@ -123,5 +137,5 @@ other_checks() {
     else
         echo 'NOT RUN programs and data of earlier releases, which are in ../shared/released; dev/test thorough compared their names' >>"$folder/times"
     fi
-    product_lane 'dev/site' dev/site
+    lane 'dev/site' dev/site
 }

@@ -113,6 +113,21 @@ class CutReleaseTest {
     }
 
     @Test
+    void anotherMachineContinuesWithASavedRecordButOnlyForItsTree() throws Exception {
+        run("dev/cut-release --check");
+        assertThat(run("dev/cut-release --save").code()).isZero();
+
+        folder.output("rm -r .cache");
+        run("dev/cut-release --check");
+        assertThat(ran()).contains("site ").doesNotContain("soak --only database,once");
+
+        folder.output("cd tree && touch New.java && git add . && git commit -q -m next");
+        assertThat(run("dev/cut-release").code()).isZero();
+        assertThat(ran()).contains("soak --only database,once");
+        assertThat(home.resolve("tree/dev/test.d/passed.tsv")).doesNotExist();
+    }
+
+    @Test
     void ciRunsEveryLaneAgainAndAFailureWithdrawsAnEarlierPass() throws Exception {
         run(".ci/run");
         folder.write("fails", "site \n");
