@@ -95,8 +95,8 @@ record LaneRun(
     private Scheduler scheduler() {
         int cores = Runtime.getRuntime().availableProcessors();
         if (lanes.contains(Lane.LONG)) {
-            // Most of these only wait, and would otherwise begin after those that compute.
-            return new Scheduler(JOBS_PER_CORE_MAX * cores, 2 * JOBS_PER_CORE_MAX * cores);
+            // Most of these only wait.
+            return new Scheduler(cores, 2 * JOBS_PER_CORE_MAX * cores);
         }
         return lanes.contains(Lane.TIMING)
                 ? new Scheduler(1, 1)
