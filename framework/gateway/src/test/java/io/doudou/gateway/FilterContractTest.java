@@ -372,11 +372,15 @@ class FilterContractTest {
     @Test
     void withEarlierDefaultsAFilterOfOneServiceMayChangeThePath() throws Exception {
         Filter move = (request, next) -> next.handle(moved(request, "POST", "/v1/sum", Map.of()));
+        // Routes get no settings, so they have the defaults of the process.
+        var command = System.setProperty("sun.java.command", "Main --defaults=0.2.0");
         try (var cluster = new LocalCluster()) {
-            var server = cluster.alone(Map.of("GDD_DEFAULTS", "0.2.0"));
+            var server = cluster.alone(Map.of());
 
             assertThat(sum(server.serve(notes().translated().filtered(move)).start()))
                     .isEqualTo("3");
+        } finally {
+            System.setProperty("sun.java.command", command);
         }
     }
 
