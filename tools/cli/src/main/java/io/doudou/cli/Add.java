@@ -99,14 +99,10 @@ final class Add implements Callable<Integer> {
         }
     }
 
-    /**
-     * The feature {@code login} leaves the issuer to the user, so the mark stops the next start.
-     */
+    /** Outside of a system the user names the issuer, so the mark stops the next start. */
     private void markLogin(List<String> features, Project project) throws IOException {
-        var hasLogin = features.contains("login");
-        if (features.contains("users")
-                || (hasLogin
-                        && BuildDefaults.binds(StricterRule.ADD_LOGIN_MARKS, project.home()))) {
+        var hasLogin = features.contains("login") || features.contains("users");
+        if (hasLogin && BuildDefaults.binds(StricterRule.ADD_LOGIN_MARKS, project.home())) {
             LoginMark.addTo(project.runnableOrOnlyModule().folder(), project.home(), terminal);
         } else if (hasLogin) {
             LoginMark.advise(project.runnableOrOnlyModule().folder(), project.home(), terminal);

@@ -52,6 +52,15 @@ class AddTest {
                 .contains("several programs");
     }
 
+    @ParameterizedTest
+    @CsvSource({"login", "users"})
+    void anEarlierProjectWithoutAnIssuerIsWarnedAndStillStarts(String feature) throws IOException {
+        var shop = pom("shop", MAIN);
+
+        assertThat(succeeding(shop, "add", feature)).contains("the service starts open");
+        assertThat(shop.resolve("src/main/resources/META-INF/doudou/needs-login")).doesNotExist();
+    }
+
     @Test
     void aDatabaseThatOtherSettingsNameIsNotReplaced() throws IOException {
         var shop = pom("shop", "");
