@@ -6,15 +6,17 @@ import java.util.List;
 import java.util.function.Consumer;
 
 /**
- * Lets the most expensive test classes take turns, so that CI runs a third of them. A contract test
- * always runs, and so does a class that has no recorded time yet.
+ * Lets the most expensive test classes take turns, so that CI runs a fifth of them at most. A
+ * contract test always runs, and so does a class that has no recorded time yet.
  *
  * @param number any number that changes between runs
  */
 record Turns(int number, RecordedTimes times) {
 
-    private static final int COUNT = 3;
-    private static final double PROCESSOR_SECONDS_MIN = 30;
+    /** The last turn has none of these classes: {@code dev/test} tests the zip in it. */
+    private static final int COUNT = 6;
+
+    private static final double PROCESSOR_SECONDS_MIN = 10;
 
     private record Expensive(Job job, String name, double seconds) {}
 
@@ -27,7 +29,7 @@ record Turns(int number, RecordedTimes times) {
         var others = new ArrayList<Expensive>();
         var expensive = expensive(jobs);
         for (int i = 0; i < expensive.size(); i++) {
-            if (i % COUNT != number % COUNT) {
+            if (i % (COUNT - 1) != number % COUNT) {
                 others.add(expensive.get(i));
                 leftOut.accept(expensive.get(i).name());
             }

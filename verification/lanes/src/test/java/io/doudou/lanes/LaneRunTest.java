@@ -163,19 +163,19 @@ class LaneRunTest {
     }
 
     @Test
-    void threeTurnsRunEachExpensiveClassOnceAndAllOthersAlways() throws Exception {
-        var expensive = List.of("A", "B", "C", "D");
+    void sixTurnsRunEachExpensiveClassOnceAndAllOthersAlways() throws Exception {
+        var expensive = List.of("A", "B", "C", "D", "E", "F", "G");
         var always = List.of("Cheap", "New", "RedisContractTest");
         var times =
                 new StringBuilder(
-                        "systems\ta\tCheap\t90\t29\t1\nsystems\ta\tRedisContractTest\t90\t90\t1\n");
-        expensive.forEach(name -> times.append("systems\ta\t" + name + "\t90\t30\t1\n"));
+                        "systems\ta\tCheap\t90\t9\t1\nsystems\ta\tRedisContractTest\t90\t90\t1\n");
+        expensive.forEach(name -> times.append("systems\ta\t" + name + "\t90\t10\t1\n"));
         var recorded = new RecordedTimes(write("times.tsv", times.toString()));
         var all = Stream.concat(expensive.stream(), always.stream()).toList();
         var job = new Job(new BuiltModule(root, "a"), Lane.SYSTEMS, 0, all);
 
         var run = new ArrayList<String>();
-        for (int number = 7; number < 10; number++) {
+        for (int number = 7; number < 13; number++) {
             var leftOut = new ArrayList<String>();
             var classes =
                     new Turns(number, recorded)
