@@ -46,6 +46,11 @@ public final class Relay implements AutoCloseable {
         silent.addAll(sockets);
     }
 
+    /** Closes the silent connections, as the server's TCP keepalive would in the end. */
+    public void cutSilent() {
+        List.copyOf(silent).forEach(this::close);
+    }
+
     /** Closes the open connections. */
     public void cutOpen() {
         List.copyOf(sockets).forEach(this::close);

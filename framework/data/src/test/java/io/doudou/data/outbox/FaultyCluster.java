@@ -81,6 +81,8 @@ final class FaultyCluster implements AutoCloseable {
                     case FAILOVER -> dialect == Dialect.POSTGRES ? promote() : refuseWrites();
                 };
         awaitHandling(nodes);
+        // The nodes have got over it. Repeated silences would use up the server's connections.
+        relay.cutSilent();
         return time;
     }
 
