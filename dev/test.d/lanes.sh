@@ -14,21 +14,28 @@ skips_passed=false
 tree() { [ -z "$(git status --porcelain)" ] && git ls-tree HEAD | grep -v 'CHANGELOG.md$' | git hash-object --stdin; }
 
 # Names the committed files that may change the result of any test. That leaves out those which the runner tracks for each class:
-# test classes that no other code names, and the fixtures of a module whose tests no other module and no soak uses.
+# test classes that no other code names, and the fixtures of a module whose tests no other module uses.
 shared_files() {
     local used
-    # Only the text rules and the site read these pages and the files that keep this record.
-    local unread="CHANGELOG.md|CONTRIBUTING.md|docs/releasing.md|dev/cut-release|dev/test.d/(lanes.sh|times.tsv)|$saved"
+    # Of all tests, only the text rules and the site read these pages, the soak and the files that keep this record.
+    local unread="CHANGELOG.md|CONTRIBUTING.md|docs/releasing.md|dev/cut-release|dev/soak|dev/test.d/(lanes.sh|times.tsv)|$saved"
     tree >/dev/null || return
     used=$({ git grep -l '<goal>test-jar' -- '*/pom.xml' || true; } | sed 's/pom.xml$/|/' | tr -d '\n')
-    { git grep -Iow '[A-Za-z0-9_]*Test' -- ':!*.md' ':!*.tsv' || true; git ls-tree -r HEAD; } |
-        awk -F '[:\t]' -v "used=^(${used}framework/data/|verification/shop/)" -v "unread=^($unread)\$" '
+    { git grep -Iow '[A-Za-z0-9_]*Test' -- ':!*.md' ':!*.tsv' ':!dev/soak' || true; git ls-tree -r HEAD; } |
+        awk -F '[:\t]' -v "used=^(${used}examples/)" -v "unread=^($unread)\$" '
             function class(path) { sub(/.*\//, "", path); sub(/\.java$/, "", path); return path }
             !/\t/ { if (class($1) != $2) named[$2] = 1; next }
             $2 ~ unread { next }
             $2 !~ /\/src\/test\/java\// || $2 ~ /^examples\/|\/resources\// { print; next }
             $2 ~ /Test\.java$/ { if (class($2) in named) print; next }
             $2 ~ used' | git hash-object --stdin
+}
+
+# Names those, and the script and the tests that make up the soak.
+soak_files() {
+    local shared
+    shared=$(shared_files) || return
+    echo "$shared/soak-$(git ls-tree -r HEAD dev/soak framework/data/src/test verification/shop/src/test | git hash-object --stdin)"
 }
 
 # A record of this machine wins, because it may know of a later failure.
@@ -70,8 +77,10 @@ test_lane() {
     [ -z "$shared" ] || [ "$tested" = "$(tree)" ] || rm -rf "$shared"
 }
 
-# The same for a lane that uses no test class, or only those that its script names.
+# The same for a lane that uses no test class.
 product_lane() { files=shared_files lane "$@"; }
+
+soak_lane() { files=soak_files lane "$@"; }
 
 # The same for a step that later lanes need, and that is never skipped.
 step() { skips_passed=false lane "$@"; }

@@ -113,6 +113,17 @@ class CutReleaseTest {
     }
 
     @Test
+    void aChangedFixtureOfTheSoakRepeatsItButNotTheCheckOfEarlierReleases() throws Exception {
+        run("dev/cut-release --check");
+
+        folder.write("tree/framework/data/src/test/java/Relay.java", "class Relay {}");
+        folder.output("cd tree && git add . && git commit -q -m fixture");
+        run("dev/cut-release --check");
+
+        assertThat(ran()).contains(LONG, "soak --only database,once").doesNotContain("check.sh .");
+    }
+
+    @Test
     void anotherMachineContinuesWithASavedRecordButOnlyForItsTree() throws Exception {
         run("dev/cut-release --check");
         assertThat(run("dev/cut-release --save").code()).isZero();
