@@ -57,7 +57,6 @@
           <executions>
             <!-- Copying the libraries would leave the jars of an earlier release beside them. -->
             <execution>
-              <?m2e ignore?>
               <id>earlier-libraries</id>
               <phase>prepare-package</phase>
               <goals>
@@ -186,7 +185,6 @@
           <version>3.8.1</version>
           <executions>
             <execution>
-              <?m2e ignore?>
               <id>libraries</id>
               <phase>prepare-package</phase>
               <goals>
@@ -223,7 +221,6 @@
         <version>3.3.0</version>
         <executions>
           <execution>
-            <?m2e ignore?>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
@@ -240,7 +237,6 @@
         <version>3.6.1</version>
         <executions>
           <execution>
-            <?m2e ignore?>
             <id>kind-of-module</id>
             <phase>initialize</phase>
             <goals>
@@ -275,19 +271,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <!-- Eclipse and VS Code build into a folder of their own, so that Maven and the commands never ship their classes. -->
-    <profile>
-      <id>doudou-in-eclipse</id>
-      <activation>
-        <property>
-          <name>m2e.version</name>
-        </property>
-      </activation>
-      <build>
-        <directory>${project.basedir}/target/ide</directory>
-      </build>
-    </profile>
-  </profiles>
 </project>

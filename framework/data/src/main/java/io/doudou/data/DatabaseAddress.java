@@ -3,7 +3,6 @@ package io.doudou.data;
 import io.doudou.api.Api;
 import io.doudou.data.engine.H2File;
 import io.doudou.option.Settings;
-import io.doudou.option.folder.ProgramFolder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -39,9 +38,9 @@ public record DatabaseAddress(String url, String user, String password) {
     /** An unnamed in-memory URL, for which H2 gives each connection its own empty database. */
     private static final Pattern UNNAMED_MEMORY_URL = Pattern.compile("^jdbc:h2:mem:(?=;|$)");
 
-    /** The address that the settings name, for the program of this process. */
+    /** The address that the settings name, for a program that runs in the folder of its project. */
     static DatabaseAddress of(Settings settings) {
-        return of(settings, ProgramFolder.ofSettings());
+        return of(settings, Path.of(""));
     }
 
     /**

@@ -22,12 +22,10 @@ import javax.lang.model.util.Elements;
 final class BreakOrigins {
 
     private final Elements elements;
-    private final SourceFiles sources;
     private final Map<String, Described> sections = new HashMap<>();
 
-    BreakOrigins(Elements elements, SourceFiles sources) {
+    BreakOrigins(Elements elements) {
         this.elements = elements;
-        this.sources = sources;
     }
 
     void add(Described described) {
@@ -119,7 +117,7 @@ final class BreakOrigins {
 
     private Optional<Element> source(String name) {
         return Optional.ofNullable(elements.getTypeElement(name))
-                .filter(sources::contain)
+                .filter(new SourceFiles(elements)::contain)
                 .map(Element.class::cast);
     }
 }

@@ -14,13 +14,16 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import javax.annotation.processing.ProcessingEnvironment;
+import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.element.TypeElement;
 import javax.tools.Diagnostic;
 
@@ -31,24 +34,29 @@ import javax.tools.Diagnostic;
 final class ContractCheck {
 
     private final ProcessingEnvironment environment;
-    private final ModuleFolders folders;
     private final ContractFiles files;
-    private final List<Described> models = new ArrayList<>();
+    private final BreakOrigins origins;
     private final Map<String, Section> sections = new HashMap<>();
+
+    /** The top-level types of this compilation, which in an incremental build are not all. */
+    private final Set<String> roots = new HashSet<>();
 
     private Contract released = Contract.EMPTY;
 
-    ContractCheck(ProcessingEnvironment environment, ModuleFolders folders) {
+    ContractCheck(ProcessingEnvironment environment) {
         this.environment = environment;
-        this.folders = folders;
-        this.files = new ContractFiles(environment, folders);
+        this.files = new ContractFiles(environment);
+        this.origins = new BreakOrigins(environment.getElementUtils());
     }
 
     /** Finds the file by any source, because the interfaces may be generated, or all be gone. */
-    void begin(TypeElement root, Reporter reporter) {
-        var own = files.released(root);
-        files.takeProblems().forEach(problem -> reporter.error(problem, root));
-        released = released.isEmpty() ? own : released;
+    void begin(RoundEnvironment round) {
+        for (var element : round.getRootElements()) {
+            if (element instanceof TypeElement type) {
+                roots.add(type.getQualifiedName().toString());
+                released = released.isEmpty() ? files.released(type) : released;
+            }
+        }
     }
 
     /**
@@ -58,7 +66,11 @@ final class ContractCheck {
      */
     SectionNumbers.Numbered add(Described described, Shapes shapes, TypeElement type)
             throws IOException {
-        var locks = new NumberLocks(folders, type, described.model().javaName());
+        var locks =
+                new NumberLocks(
+                        environment.getFiler(),
+                        described.model().javaName(),
+                        files.resources(type));
         var numbered =
                 SectionNumbers.of(
                         described.section(),
@@ -94,27 +106,21 @@ final class ContractCheck {
 
     private void record(Section section, Described described) {
         sections.put(section.javaName(), section);
-        models.add(described);
+        origins.add(described);
     }
 
-    /**
-     * Reports each harmful change at its place in the sources, if it has one.
-     *
-     * @param roots the top-level types of this compilation, which in an incremental build are not
-     *     all
-     */
-    void report(Diagnostic.Kind kind, Set<String> roots, Reporter reporter) throws IOException {
+    /** Reports each harmful change at its place in the sources, if it has one. */
+    void report(Diagnostic.Kind kind, BiConsumer<Diagnostic.Kind, Problem> reporter)
+            throws IOException {
         if (released.isEmpty()) {
             return;
         }
-        var origins = new BreakOrigins(environment.getElementUtils(), reporter.sources());
-        models.forEach(origins::add);
-        var changes = Changes.of(released, current(roots), LocalDate.now(ZoneOffset.UTC));
+        var changes = Changes.of(released, current(), LocalDate.now(ZoneOffset.UTC));
         for (var each : changes.refused()) {
-            reporter.report(kind, new Problem(origins.of(each.location()), each.refusal()));
+            reporter.accept(kind, new Problem(origins.of(each.location()), each.refusal()));
         }
         for (var each : changes.warned()) {
-            reporter.report(
+            reporter.accept(
                     Diagnostic.Kind.WARNING,
                     new Problem(origins.of(each.location()), each.message()));
         }
@@ -124,16 +130,16 @@ final class ContractCheck {
      * Types that an incremental build leaves alone count as they were compiled, or else as
      * released.
      */
-    private Contract current(Set<String> roots) throws IOException {
+    private Contract current() throws IOException {
         var all = new HashMap<>(sections);
         Stream.of(files.compiled(), released)
                 .flatMap(each -> each.sections().stream())
-                .filter(each -> isLeftAlone(each.javaName(), roots))
+                .filter(each -> isLeftAlone(each.javaName()))
                 .forEach(each -> all.putIfAbsent(each.javaName(), each));
         return Contract.of(List.copyOf(all.values()));
     }
 
-    private boolean isLeftAlone(String javaName, Set<String> roots) {
+    private boolean isLeftAlone(String javaName) {
         return !roots.contains(javaName)
                 && environment.getElementUtils().getTypeElement(javaName) != null;
     }

@@ -140,12 +140,13 @@ final class DeclarationReader {
         var constants =
                 element.getEnclosedElements().stream()
                         .filter(each -> each.getKind() == kind)
+                        .map(this::constant)
                         .toList();
         return new Declaration.EnumType(
                 name,
                 JavaNames.of(element),
                 doc(element),
-                EclipseElements.inOrder(constants).stream().map(this::constant).toList(),
+                constants,
                 unknown(element, site),
                 isOpen(element, site),
                 isOpenEnum(element));

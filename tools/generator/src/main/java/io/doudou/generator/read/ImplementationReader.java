@@ -46,9 +46,8 @@ public final class ImplementationReader extends ModelReader {
     private final TypeElement implementation;
     private final List<TypeElement> contracts;
 
-    public ImplementationReader(
-            Elements elements, Options options, SourceFiles sources, TypeElement type) {
-        super(elements, options, sources);
+    public ImplementationReader(Elements elements, Options options, TypeElement type) {
+        super(elements, options, Comments.of(elements));
         this.implementation = type;
         // An abstract class is audited with its subclasses, which decide whether it is a bean.
         this.contracts =
@@ -65,10 +64,7 @@ public final class ImplementationReader extends ModelReader {
                                 .anyMatch(each -> Annotations.has(each, TopicsReader.TOPIC)));
     }
 
-    /**
-     * A class file of 0.4 or earlier lacks {@code @Service}, but has the generated routes beside
-     * it.
-     */
+    /** A class file lacks {@code @Service}, but has the generated routes beside it. */
     private boolean hasRoutes(TypeElement type) {
         var routes = reading.elements().getTypeElement(type.getQualifiedName() + "Routes");
         return routes != null

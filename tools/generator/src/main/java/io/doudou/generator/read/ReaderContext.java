@@ -14,21 +14,28 @@ import javax.lang.model.util.Elements;
  *
  * @param elements of this compilation
  * @param problems everything that was found so far
+ * @param comments of this compilation
  */
 record ReaderContext(
         Elements elements,
         Options options,
         AnnotationLedger ledger,
         SourceFiles sources,
-        Problems problems) {
+        Problems problems,
+        Comments comments) {
 
-    static ReaderContext of(Elements elements, Options options, SourceFiles sources) {
+    static ReaderContext of(Elements elements, Options options, Comments comments) {
         return new ReaderContext(
-                elements, options, new AnnotationLedger(), sources, new Problems());
+                elements,
+                options,
+                new AnnotationLedger(),
+                new SourceFiles(elements),
+                new Problems(),
+                comments);
     }
 
     DocComment comment(Element element) {
-        return sources.comment(element);
+        return comments.find(element);
     }
 
     void reportError(Site site, String message) {

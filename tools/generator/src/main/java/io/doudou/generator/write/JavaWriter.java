@@ -161,7 +161,6 @@ public final class JavaWriter {
                             .addMember("value", "$S", WRITER)
                             .build());
         }
-        builder.addAnnotation(ModuleClasses.GENERATED);
         if (allowsDeprecated) {
             builder.addAnnotation(ALLOW_DEPRECATED);
         }

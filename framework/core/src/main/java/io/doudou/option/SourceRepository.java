@@ -1,4 +1,4 @@
-package io.doudou.option.folder;
+package io.doudou.option;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *
  * @param folders from the working folder up to the root; only the former outside of a repository
  */
-public record SourceRepository(List<Path> folders) {
+record SourceRepository(List<Path> folders) {
 
     private static final List<String> BUILD_FILES =
             List.of(
@@ -25,15 +25,13 @@ public record SourceRepository(List<Path> folders) {
                     "settings.gradle",
                     "settings.gradle.kts");
 
-    private static final int BUILD_FILE_BYTES_MAX = 1 << 20;
-
     /** A packed program in one of these must run as it would anywhere else. */
     private static final Set<String> OUTPUT_FOLDERS = Set.of("target", "build");
 
     /**
      * The root is the nearest folder with {@code .git}, or else the outermost with a build file.
      */
-    public static SourceRepository around(Path folder) {
+    static SourceRepository around(Path folder) {
         var folders = new ArrayList<>(List.of(folder));
         int built = 1;
         var at = folder;
@@ -58,29 +56,21 @@ public record SourceRepository(List<Path> folders) {
                 && (parent == null || isHome(parent) || !Files.exists(parent.resolve(".git")));
     }
 
-    public static boolean isHome(Path folder) {
+    static boolean isHome(Path folder) {
         return folder.toString().equals(System.getProperty("user.home"));
     }
 
-    /** Whether the project has the rule {@code StricterRule.SHARED_SETTINGS}. */
-    public boolean sharesSettings() {
-        return hasDefaults(0, 3);
-    }
-
     /**
-     * Whether the nearest {@code doudou.defaults} names this release or a later one. The package of
-     * the rules depends on that of the settings, so it cannot be asked.
+     * Whether the nearest {@code doudou.defaults} has {@code StricterRule.SHARED_SETTINGS}, whose
+     * package depends on this one.
      */
-    boolean hasDefaults(int major, int minor) {
-        var property = Pattern.compile("doudou\\.defaults[>=]\\s*(\\d{1,9})\\.(\\d{1,9})");
+    boolean sharesSettings() {
+        var property = Pattern.compile("doudou\\.defaults[>=]\\s*(\\d+\\.\\d+)");
         for (var folder : folders) {
             for (var file : buildFiles(folder)) {
                 var defaults = property.matcher(withoutComments(file));
                 if (defaults.find()) {
-                    int found = Integer.parseInt(defaults.group(1));
-                    return found == major
-                            ? Integer.parseInt(defaults.group(2)) >= minor
-                            : found > major;
+                    return !defaults.group(1).matches("0\\.[012]");
                 }
             }
         }
@@ -98,9 +88,9 @@ public record SourceRepository(List<Path> folders) {
     }
 
     /** Only ASCII matters, so this reading suits every usual encoding, also UTF-16. */
-    static String withoutComments(Path file) {
+    private static String withoutComments(Path file) {
         try (var in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(BUILD_FILE_BYTES_MAX), StandardCharsets.ISO_8859_1)
+            return new String(in.readNBytes(EnvFile.FILE_BYTES_MAX), StandardCharsets.ISO_8859_1)
                     .replace("\0", "")
                     .replaceAll(
                             file.endsWith("pom.xml")
