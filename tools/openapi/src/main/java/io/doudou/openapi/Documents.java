@@ -18,15 +18,14 @@ final class Documents {
 
     /** Characters that are valid in schema names but not in a URI. */
     private static final Pattern ILLEGAL_IN_URI =
-            Pattern.compile("[\\x00-\\x20\"<>\\\\^`{|}]|%(?!\\p{XDigit}{2})|(?<=#.{0,999})#");
+            Pattern.compile("[\\x00-\\x20\"<>\\\\^`{|}]|%(?!\\p{XDigit}{2})|#(?<=#.{0,999}#)");
 
     private final URI first;
     private final boolean hasFormerReading;
     private final Map<URI, Node> roots = new HashMap<>();
-    private final Map<Reference, Node> targets = new HashMap<>();
 
-    /** A reference in a file, as a cache key. */
-    private record Reference(URI file, String text) {}
+    /** The targets of the references in each file. */
+    private final Map<URI, Map<String, Node>> targets = new HashMap<>();
 
     /** Files that could not be read, cached because many references may point to each. */
     private final Map<URI, DocumentProblem> unreadable = new HashMap<>();
@@ -53,11 +52,11 @@ final class Documents {
 
     /** Resolves a reference to its target. */
     Node target(Node from, String reference) {
-        var key = new Reference(from.file(), reference);
-        var known = targets.get(key);
+        var ofFile = targets.computeIfAbsent(from.file(), _ -> new HashMap<>());
+        var known = ofFile.get(reference);
         if (known == null) {
             known = find(from, reference);
-            targets.put(key, known);
+            ofFile.put(reference, known);
         }
         return known;
     }
@@ -136,10 +135,10 @@ final class Documents {
         var parsed = DocumentParser.read(name(address), content.bytes(), !hasFormerReading);
         var tree = hasFormerReading ? parsed : Spellings.normalized(parsed);
         boolean isFirst = roots.isEmpty();
-        var root = roots.computeIfAbsent(address, _ -> new Node(this, address, "", tree));
+        var root = roots.computeIfAbsent(address, _ -> new Node(this, address, tree));
         roots.put(file, root);
         if (isFirst) {
-            var upgraded = new Node(this, address, "", Swagger2.upgraded(this, address, tree));
+            var upgraded = new Node(this, address, Swagger2.upgraded(this, address, tree));
             roots.put(file, upgraded);
             roots.put(address, upgraded);
         }

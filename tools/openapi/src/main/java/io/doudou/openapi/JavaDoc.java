@@ -26,7 +26,13 @@ final class JavaDoc {
     private static final Pattern CODE = Pattern.compile("`((?:(?!\\*/)[^`{}@\\\\])+)`");
 
     /** A full stop that does not end an abbreviation such as "e.g.". */
-    private static final Pattern SENTENCE_END = Pattern.compile("(?<!\\.\\w)\\.(?=\\s+\\p{Lu})");
+    private static final Pattern SENTENCE_END = Pattern.compile("\\.(?<!\\.\\w\\.)(?=\\s+\\p{Lu})");
+
+    /** An ampersand that begins no entity. */
+    private static final Pattern AMPERSAND = Pattern.compile("&(?!#?\\w+;)");
+
+    private static final Pattern LINE_BREAK = Pattern.compile("\\R");
+    private static final Pattern EMPTY_LINE = Pattern.compile("\\R\\s*\\R");
 
     private JavaDoc() {}
 
@@ -74,20 +80,47 @@ final class JavaDoc {
 
     /** Paragraphs and items of lists. */
     private static List<String> blocks(String description) {
-        var text = BREAK.matcher(printable(description)).replaceAll("\n\n");
+        var text = replaced(printable(description), '<', BREAK, "\n\n");
+        if (text.isEmpty()) {
+            return List.of();
+        }
+        if (text.indexOf('\n') < 0 && Character.isLetter(text.charAt(0))) {
+            return List.of(text.strip());
+        }
         var separated = ITEM.matcher(MARK.matcher(text).replaceAll("")).replaceAll("\n\n$0");
-        return separated.isBlank() ? List.of() : List.of(separated.strip().split("\\R\\s*\\R"));
+        return separated.isBlank() ? List.of() : List.of(EMPTY_LINE.split(separated.strip()));
     }
 
     /** Replaces control characters by spaces, except for line breaks. */
     private static String printable(String text) {
+        if (isPrintableAscii(text)) {
+            return text;
+        }
         return SourceFile.CONTROL
-                .matcher(text.replaceAll("\\R", "\n"))
+                .matcher(LINE_BREAK.matcher(text).replaceAll("\n"))
                 .replaceAll(found -> found.group().equals("\n") ? "\n" : " ");
     }
 
+    private static boolean isPrintableAscii(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            char each = text.charAt(i);
+            if (each > '~' || (each < ' ' && each != '\n')) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Replaces a pattern that begins with this character, which is much quicker to look for. */
+    private static String replaced(String text, char first, Pattern pattern, String replacement) {
+        return text.indexOf(first) < 0 ? text : pattern.matcher(text).replaceAll(replacement);
+    }
+
     private static String inline(String markdown) {
-        var text = BOLD.matcher(LINK.matcher(markdown).replaceAll("$1 ($2)")).replaceAll("$1");
+        var text = replaced(replaced(markdown, '[', LINK, "$1 ($2)"), '*', BOLD, "$1");
+        if (text.indexOf('`') < 0) {
+            return escaped(text);
+        }
         var written = new StringBuilder();
         var code = CODE.matcher(text);
         int end = 0;
@@ -99,9 +132,7 @@ final class JavaDoc {
     }
 
     private static String escaped(String text) {
-        return TAG.matcher(text)
-                .replaceAll("")
-                .replaceAll("&(?!#?\\w+;)", "&amp;")
+        return replaced(replaced(text, '<', TAG, ""), '&', AMPERSAND, "&amp;")
                 .replace("<", "&lt;")
                 .replace(">", "&gt;")
                 .replace("*/", "*&#47;")
@@ -113,14 +144,38 @@ final class JavaDoc {
     static List<String> wrapped(String text, int width, String indent) {
         var lines = new ArrayList<String>();
         var line = new StringBuilder();
-        for (var word : text.stripTrailing().split("(?<=\\S)\\s+")) {
-            if (!line.toString().isBlank() && line.length() + word.length() >= width) {
+        boolean isBlank = true;
+        for (var word : words(text.stripTrailing())) {
+            if (!isBlank && line.length() + word.length() >= width) {
                 lines.add(line.toString());
                 line.replace(0, line.length(), indent);
+                isBlank = true;
             }
-            line.append(line.toString().isBlank() ? "" : " ").append(word);
+            line.append(isBlank ? "" : " ").append(word);
+            isBlank &= word.isBlank();
         }
         lines.add(line.toString());
         return lines;
+    }
+
+    /** Splits text at white space. The first word keeps the space before it. */
+    private static List<String> words(String text) {
+        var words = new ArrayList<String>();
+        int begin = 0;
+        for (int i = 1; i < text.length(); i++) {
+            boolean isSpace = isSpace(text.charAt(i));
+            boolean followsSpace = isSpace(text.charAt(i - 1));
+            if (isSpace && !followsSpace) {
+                words.add(text.substring(begin, i));
+            } else if (followsSpace && !isSpace && !words.isEmpty()) {
+                begin = i;
+            }
+        }
+        words.add(text.substring(begin));
+        return words;
+    }
+
+    private static boolean isSpace(char character) {
+        return character == ' ' || (character >= '\t' && character <= '\r');
     }
 }

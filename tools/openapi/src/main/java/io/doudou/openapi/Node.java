@@ -20,9 +20,9 @@ final class Node {
     private static final int REFERENCES_MAX = 100;
 
     private final Documents documents;
-    private final URI file;
-    private final String pointer;
+    private final Pointer pointer;
     private final Json value;
+    private final Map<String, Json> members;
 
     private final Merge merge;
 
@@ -37,20 +37,25 @@ final class Node {
         static final Merge NONE = new Merge("", Map.of(), List.of());
     }
 
-    Node(Documents documents, URI file, String pointer, Json value) {
-        this(documents, file, pointer, value, Merge.NONE);
+    /** The root of a file. */
+    Node(Documents documents, URI file, Json value) {
+        this(documents, Pointer.root(file), value);
     }
 
-    private Node(Documents documents, URI file, String pointer, Json value, Merge merge) {
+    private Node(Documents documents, Pointer pointer, Json value) {
+        this(documents, pointer, value, Merge.NONE);
+    }
+
+    private Node(Documents documents, Pointer pointer, Json value, Merge merge) {
         this.merge = merge;
         this.documents = documents;
-        this.file = file;
         this.pointer = pointer;
         this.value = value;
+        this.members = value instanceof Json.Members map ? map.members() : Map.of();
     }
 
     URI file() {
-        return file;
+        return pointer.file();
     }
 
     /** A key that is the same for all references to this node. */
@@ -60,7 +65,7 @@ final class Node {
 
     /** The file and the pointer, which a merged node shares with one of its sources. */
     String address() {
-        return file + "#" + pointer;
+        return pointer.address();
     }
 
     /** Whether schemas that apply together are merged, as they are except in earlier clients. */
@@ -75,15 +80,13 @@ final class Node {
     /** An empty node at this location, for the result of merging these schemas. */
     Node merging(String kind, List<Node> sources) {
         var key = " " + kind + sources.stream().map(Node::identity).toList();
-        return new Node(
-                documents, file, pointer, Json.object(), new Merge(key, Map.of(), List.of()));
+        return new Node(documents, pointer, Json.object(), new Merge(key, Map.of(), List.of()));
     }
 
     /** Returns a copy whose value must also fit another schema. */
     Node overriding(Node other) {
         var all = Stream.concat(overridden().stream(), Stream.of(other)).toList();
-        return new Node(
-                documents, file, pointer, value, new Merge(merge.key(), merge.children(), all));
+        return new Node(documents, pointer, value, new Merge(merge.key(), merge.children(), all));
     }
 
     List<Node> overridden() {
@@ -92,31 +95,33 @@ final class Node {
 
     /** The location for messages: {@code petstore.yaml: paths./pet.get}. */
     String location() {
-        var path = pointer.isEmpty() ? "" : pointer.substring(1).replace('/', '.');
-        var location = Documents.name(file) + (path.isEmpty() ? "" : ": " + decoded(path));
+        var text = pointer.text();
+        var path = text.isEmpty() ? "" : Pointer.decoded(text.substring(1).replace('/', '.'));
+        var location = Documents.name(file()) + (path.isEmpty() ? "" : ": " + path);
         // Names from an untrusted document must not send control codes to the terminal.
         return location.replaceAll("\\p{Cntrl}", "?");
     }
 
     /** The last segment of the JSON pointer. */
     String name() {
-        var end = pointer.substring(pointer.lastIndexOf('/') + 1);
-        return end.isEmpty() ? fileName() : decoded(end);
+        var text = pointer.text();
+        var end = text.substring(text.lastIndexOf('/') + 1);
+        return end.isEmpty() ? fileName() : Pointer.decoded(end);
     }
 
     /** The name of the file, without folder and extension. */
     String fileName() {
-        var path = String.valueOf(file.getPath());
+        var path = String.valueOf(file().getPath());
         return path.substring(path.lastIndexOf('/') + 1).replaceFirst("\\..*", "");
     }
 
     /** The segments of the JSON pointer. */
     List<String> steps() {
-        return Stream.of(pointer.split("/", -1)).skip(1).map(Node::decoded).toList();
+        return Stream.of(pointer.text().split("/", -1)).skip(1).map(Pointer::decoded).toList();
     }
 
     boolean exists() {
-        return !value.isNull();
+        return !(value instanceof Json.Literal literal && literal.token().equals("null"));
     }
 
     boolean isMap() {
@@ -125,19 +130,22 @@ final class Node {
 
     /** The member with this name; a {@code $ref} is not followed. */
     Node at(String name) {
-        return child(name, value.at(name));
+        return child(name, member(name));
+    }
+
+    private Json member(String name) {
+        var found = members.get(name);
+        return found == null ? Json.Literal.NULL : found;
     }
 
     private Node child(String name, Json content) {
-        var adopted = merge.children().get(name);
-        return adopted != null
-                ? adopted
-                : new Node(documents, file, pointer + "/" + encoded(name), content);
+        var adopted = merge.children().isEmpty() ? null : merge.children().get(name);
+        return adopted != null ? adopted : new Node(documents, pointer.child(name), content);
     }
 
     /** Returns a copy at the same location, with one member replaced. */
     Node with(String member, Json changed) {
-        return with(member, new Node(documents, file, pointer + "/" + encoded(member), changed));
+        return with(member, new Node(documents, pointer.child(member), changed));
     }
 
     /** Returns a copy with a member that keeps its own location. */
@@ -146,7 +154,6 @@ final class Node {
         children.put(member, child);
         return new Node(
                 documents,
-                file,
                 pointer,
                 value.copy().put(member, child.value),
                 new Merge(merge.key(), children, overridden()));
@@ -159,12 +166,7 @@ final class Node {
         var list = new Json.Elements(items.stream().map(Node::value).toList());
         return with(
                 member,
-                new Node(
-                        documents,
-                        file,
-                        pointer,
-                        list,
-                        new Merge(merge.key(), children, List.of())));
+                new Node(documents, pointer, list, new Merge(merge.key(), children, List.of())));
     }
 
     Node with(String member, String changed) {
@@ -173,16 +175,19 @@ final class Node {
 
     /** The schema of a string, at the same location. */
     Node asText() {
-        return new Node(documents, file, pointer, Json.object().put("type", "string"));
+        return new Node(documents, pointer, Json.object().put("type", "string"));
     }
 
     Map<String, Node> members() {
         var nodes = new LinkedHashMap<String, Node>();
-        value.members().keySet().forEach(name -> nodes.put(name, at(name)));
+        members.forEach((name, each) -> nodes.put(name, child(name, each)));
         return nodes;
     }
 
     List<Node> items() {
+        if (!(value instanceof Json.Elements)) {
+            return List.of();
+        }
         var nodes = new ArrayList<Node>();
         for (var each : value.elements()) {
             nodes.add(child(String.valueOf(nodes.size()), each));
@@ -193,7 +198,7 @@ final class Node {
     /** This node, or the target of its {@code $ref}. */
     Node target() {
         var found = this;
-        for (int i = 0; found.value.at("$ref") instanceof Json.Text(var reference); i++) {
+        for (int i = 0; found.member("$ref") instanceof Json.Text(var reference); i++) {
             if (i == REFERENCES_MAX) {
                 throw new DocumentProblem(location() + ": the reference is circular");
             }
@@ -204,7 +209,7 @@ final class Node {
 
     /** The node that its {@code $ref} names, which may be a reference again. */
     Optional<Node> referenced() {
-        return value.at("$ref") instanceof Json.Text(var reference) && resolved().isPresent()
+        return member("$ref") instanceof Json.Text(var reference) && resolved().isPresent()
                 ? Optional.of(documents.target(this, reference))
                 : Optional.empty();
     }
@@ -238,7 +243,7 @@ final class Node {
         var found = this;
         for (var name : path.split("/")) {
             if (!name.isEmpty()) {
-                found = found.target().step(decoded(name));
+                found = found.target().step(Pointer.decoded(name));
             }
         }
         return found;
@@ -261,18 +266,10 @@ final class Node {
     }
 
     boolean isTrue(String member) {
-        return value.at(member).isTrue();
+        return member(member) instanceof Json.Literal literal && literal.token().equals("true");
     }
 
     Json value() {
         return value;
-    }
-
-    private static String encoded(String name) {
-        return name.replace("~", "~0").replace("/", "~1");
-    }
-
-    private static String decoded(String name) {
-        return name.replace("~1", "/").replace("~0", "~");
     }
 }

@@ -30,6 +30,9 @@ final class Schema {
                     "format",
                     "additionalProperties");
 
+    private static final Set<String> SCALAR_TYPES =
+            Set.of("string", "number", "integer", "boolean");
+
     private final Node node;
 
     private Schema(Node node) {
@@ -68,6 +71,9 @@ final class Schema {
 
     /** The type other than {@code null}; empty if there is none, or several. */
     String type() {
+        if (node.at("type").value() instanceof Json.Text(var only) && SCALAR_TYPES.contains(only)) {
+            return only;
+        }
         var types =
                 Stream.concat(Stream.of(node.at("type")), node.at("type").items().stream())
                         .map(Node::text)
@@ -112,7 +118,7 @@ final class Schema {
      * own properties.
      */
     List<Node> choices() {
-        var types = node.at("properties").members().isEmpty() ? types() : List.<Node>of();
+        var types = node.at("properties").value().members().isEmpty() ? types() : List.<Node>of();
         return types.isEmpty() || !node.mergesSchemas() || haveCommonMembers(types)
                 ? types
                 : List.of();
@@ -157,16 +163,19 @@ final class Schema {
     }
 
     boolean isRecord() {
-        boolean mayBeObject = !type().matches("string|number|integer|boolean");
+        boolean mayBeObject = !SCALAR_TYPES.contains(type());
         return mayBeObject && choices().isEmpty() && !ownNames().isEmpty();
     }
 
     /** The alternatives that describe a value other than null. */
     List<Node> types() {
-        return alternatives().stream()
-                .filter(each -> !isNull(each))
-                .filter(Schema::definesType)
-                .toList();
+        var alternatives = alternatives();
+        return alternatives.isEmpty()
+                ? alternatives
+                : alternatives.stream()
+                        .filter(each -> !isNull(each))
+                        .filter(Schema::definesType)
+                        .toList();
     }
 
     static boolean definesType(Node part) {
@@ -202,6 +211,9 @@ final class Schema {
      * siblings, so documents wrap it in an {@code allOf}.
      */
     Optional<Node> aliasTarget() {
+        if (!node.at("allOf").exists()) {
+            return Optional.empty();
+        }
         var types = parts().stream().filter(Schema::definesType).toList();
         boolean addsKeywords =
                 Stream.of(
@@ -223,7 +235,9 @@ final class Schema {
 
     /** Drops broken references, which {@link Choices} reports. */
     private static List<Node> resolvable(List<Node> parts) {
-        return parts.stream().filter(each -> each.resolved().isPresent()).toList();
+        return parts.isEmpty()
+                ? parts
+                : parts.stream().filter(each -> each.resolved().isPresent()).toList();
     }
 
     /**
@@ -256,6 +270,9 @@ final class Schema {
 
     private static List<String> texts(Node node) {
         var one = node.at("const");
+        if (!one.exists() && !node.at("enum").exists()) {
+            return List.of();
+        }
         var values =
                 one.exists()
                         ? List.of(one)
@@ -350,6 +367,9 @@ final class Schema {
 
     /** The parts of its {@code allOf} at any depth, each once, and then the schema itself. */
     List<Node> merged() {
+        if (!node.at("allOf").exists()) {
+            return List.of(node);
+        }
         var merged = new ArrayList<Node>();
         collect(new HashSet<>(), merged);
         return merged;

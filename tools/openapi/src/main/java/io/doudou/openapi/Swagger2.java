@@ -104,7 +104,7 @@ final class Swagger2 {
     /** Resolves a reference unless it is broken; references in schemas stay. */
     private Json definition(Json part) {
         return part.has("$ref")
-                ? new Node(documents, file, "", part)
+                ? new Node(documents, file, part)
                         .resolved()
                         .map(found -> withNamedRecord(inlined(found), part.at("$ref").text()))
                         .orElse(part)
