@@ -13,7 +13,12 @@ import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Malformed;
 import io.doudou.time.Ticker;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 
@@ -22,15 +27,18 @@ import java.util.function.BooleanSupplier;
  */
 final class Deliveries {
 
+    private static final Logger LOG = System.getLogger(Deliveries.class.getName());
+
     /** The pause before a message whose dead letter was refused is delivered again. */
     private static final Duration STUCK_PAUSE = Duration.ofSeconds(5);
 
+    private final String topic;
     private final Dispatcher dispatcher;
     private final DeadLetterTopic store;
     private final Ticker ticker;
 
     // Guarded by this.
-    private int running;
+    private final Set<Arrival> running = Collections.newSetFromMap(new IdentityHashMap<>());
     private boolean hasDelivered;
 
     /**
@@ -48,6 +56,7 @@ final class Deliveries {
             DeadLetterTopic store) {
         var guarded = DeadLetter.isTopic(topic) ? receiver : withoutStandIns(receiver);
         this.dispatcher = new Dispatcher(office, topic, guarded, options, store);
+        this.topic = topic;
         this.store = store;
         this.ticker = office.ticker();
     }
@@ -73,12 +82,16 @@ final class Deliveries {
             arrival.reply().nack();
             return;
         }
-        begin();
+        begin(arrival);
         try {
             dispatch(arrival);
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             finish(arrival, Result.RETURNED);
+        } catch (RuntimeException | Error failure) {
+            // After an Error, Google's client would extend the lease for a day, and log nothing.
+            finish(arrival, Result.RETURNED);
+            LOG.log(Level.ERROR, "a message of " + topic + " is returned to the broker", failure);
         }
     }
 
@@ -111,7 +124,7 @@ final class Deliveries {
                         Thread.ofVirtual().name("doudou-pubsub-stuck").start(() -> retry(arrival));
             }
         } finally {
-            end();
+            end(arrival);
         }
     }
 
@@ -124,20 +137,21 @@ final class Deliveries {
         }
     }
 
-    private synchronized void begin() {
-        running++;
+    private synchronized void begin(Arrival arrival) {
+        running.add(arrival);
     }
 
-    private synchronized void end() {
+    private synchronized void end(Arrival arrival) {
         hasDelivered = true;
-        if (--running == 0) {
+        running.remove(arrival);
+        if (running.isEmpty()) {
             notifyAll();
         }
     }
 
     /** Whether a delivery runs, or has run since the last call. */
     synchronized boolean wasActive() {
-        var wasActive = running > 0 || hasDelivered;
+        var wasActive = !running.isEmpty() || hasDelivered;
         hasDelivered = false;
         return wasActive;
     }
@@ -146,7 +160,7 @@ final class Deliveries {
     synchronized void awaitReplies(Duration timeout) throws InterruptedException {
         var end = Ticker.system().nanos() + timeout.toNanos();
         for (var left = timeout.toNanos();
-                running > 0 && left > 0;
+                !running.isEmpty() && left > 0;
                 left = end - Ticker.system().nanos()) {
             TimeUnit.NANOSECONDS.timedWait(this, left);
         }

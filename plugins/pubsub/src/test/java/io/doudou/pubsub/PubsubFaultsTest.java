@@ -48,6 +48,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Outages, data loss, refused logins, missing permissions, and invalid settings. */
@@ -78,6 +79,38 @@ class PubsubFaultsTest {
             eventually(() -> isUnreachableInTime(broker));
             server.begin();
             publishUntilReceived(broker, "after", got);
+        }
+    }
+
+    @Tag("system")
+    @Test
+    void aMessageIsDeliveredAgainAfterAnErrorOutsideItsReceiver() throws Exception {
+        try (var server = PubsubServer.start();
+                var broker = open(server.settings())) {
+            var got = new LinkedBlockingQueue<String>();
+            var isFirst = new AtomicBoolean(true);
+            broker.subscribe(
+                    "orders",
+                    each -> {
+                        if (isFirst.getAndSet(false)) {
+                            throw new Indescribable();
+                        }
+                        got.add(each.message().text());
+                    },
+                    SubscriptionOptions.queue("a").attempts(1));
+            broker.publish("orders", Message.of("first"));
+            assertThat(got.poll(30, TimeUnit.SECONDS)).isEqualTo("first");
+        }
+    }
+
+    /** Stands for a heap that is full at the moment when a failure is recorded. */
+    private static final class Indescribable extends RuntimeException {
+
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public String getMessage() {
+            throw new OutOfMemoryError("imitated");
         }
     }
 
