@@ -78,9 +78,10 @@ class GoDoudouTest {
         var java = peers.javaProcess("java2", seed);
         TestPeers.awaitConverged(first, go, stays, java);
 
+        // One at a time: go-doudou probes one node after another, and waits for each dead one.
         java.kill();
+        TestPeers.awaitOnly(Duration.ofMinutes(1), first, go, stays);
         go.kill();
-
         TestPeers.awaitOnly(Duration.ofMinutes(1), first, stays);
     }
 
