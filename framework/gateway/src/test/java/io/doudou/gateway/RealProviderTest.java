@@ -70,6 +70,7 @@ class RealProviderTest {
         settings.put("GDD_LOGIN_ISSUER", "http://127.0.0.1:" + providerPort);
         settings.put("GDD_LOGIN_AUDIENCE", "library");
         settings.put("GDD_LOGIN_CLOCK_SKEW", "1m");
+        settings.put("GDD_LOGIN_ROLES", "roles,groups,realm_access.roles");
         cluster.join(settings).serve(WhoService.routes()).start();
         settings.putAll(
                 Map.of(

@@ -159,6 +159,7 @@ class RealProviderTest {
                         "GDD_LOGIN_BROWSER", "true",
                         "GDD_LOGIN_CLIENT_ID", "library",
                         "GDD_LOGIN_CLIENT_SECRET", "secret",
+                        "GDD_LOGIN_ROLES", "roles,groups,realm_access.roles",
                         "GDD_LOGIN_CLOCK_SKEW", "1m",
                         "GDD_HTTP_TRUSTED_PROXIES", "127.0.0.1");
         var node = services.application(settings).serve(Who.routes()).start();

@@ -544,6 +544,7 @@ class SessionsTest {
         settings.put("GDD_LOGIN_CLIENT_ID", "library");
         settings.put("GDD_LOGIN_CLIENT_SECRET", "secret");
         settings.put("GDD_LOGIN_CLOCK_SKEW", "1m");
+        settings.put("GDD_LOGIN_ROLES", "roles,groups,realm_access.roles");
         for (int i = 0; i < more.length; i += 2) {
             settings.put(more[i], more[i + 1]);
         }
