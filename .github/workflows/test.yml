@@ -40,6 +40,45 @@ jobs:
           name: test-output-${{ matrix.os }}
           path: '**/target/test-*.log'
 
+  zip:
+    runs-on: ubuntu-latest
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          fetch-depth: 0
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+          cache: maven
+      - run: dev/package --untested
+      - uses: actions/upload-artifact@v5
+        with:
+          name: zip
+          path: target/doudou-*.zip
+
+  windows:
+    needs: zip
+    runs-on: windows-latest
+    timeout-minutes: 30
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 25
+      - uses: actions/download-artifact@v5
+        with:
+          name: zip
+      - run: dev/try-first-chapter doudou-*.zip
+
   systems:
     runs-on: ubuntu-latest
     # dev/tools needs Debian and root. Tests of partitions create network namespaces.

@@ -57,6 +57,7 @@
           <executions>
             <!-- Copying the libraries would leave the jars of an earlier release beside them. -->
             <execution>
+              <?m2e ignore?>
               <id>earlier-libraries</id>
               <phase>prepare-package</phase>
               <goals>
@@ -185,6 +186,7 @@
           <version>3.8.1</version>
           <executions>
             <execution>
+              <?m2e ignore?>
               <id>libraries</id>
               <phase>prepare-package</phase>
               <goals>
@@ -221,6 +223,7 @@
         <version>3.3.0</version>
         <executions>
           <execution>
+            <?m2e ignore?>
             <goals>
               <goal>select-jdk-toolchain</goal>
             </goals>
@@ -237,6 +240,7 @@
         <version>3.6.1</version>
         <executions>
           <execution>
+            <?m2e ignore?>
             <id>kind-of-module</id>
             <phase>initialize</phase>
             <goals>
@@ -271,4 +275,87 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- Eclipse and VS Code build into a folder of their own, so that Maven and the commands never ship their classes. -->
+    <profile>
+      <id>doudou-in-eclipse</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+      </activation>
+      <build>
+        <directory>${project.basedir}/target/ide</directory>
+      </build>
+    </profile>
+    <!--
+      Maven compiles nothing for a new resource alone, and keeps the copy of a renamed one. So after a change of the migrations,
+      their copies and the classes go, and the generator checks the versions again.
+    -->
+    <profile>
+      <id>doudou-migrations</id>
+      <activation>
+        <file>
+          <exists>${basedir}/src/main/resources/db/migration</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <id>changed-migrations</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>uptodate-property</goal>
+                </goals>
+                <configuration>
+                  <name>doudou.sameMigrations</name>
+                  <value>true</value>
+                  <else>false</else>
+                  <fileSet>
+                    <directory>${project.basedir}/src/main/resources/db/migration</directory>
+                    <outputDirectory>${project.build.outputDirectory}/db/migration</outputDirectory>
+                    <includes>
+                      <include>**/*.sql</include>
+                    </includes>
+                  </fileSet>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <id>earlier-migrations</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <skip>${doudou.sameMigrations}</skip>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets combine.self="override">
+                    <fileset>
+                      <directory>${project.build.outputDirectory}</directory>
+                      <includes>
+                        <include>db/migration/**</include>
+                        <include>**/*.class</include>
+                      </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

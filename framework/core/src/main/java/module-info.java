@@ -65,6 +65,9 @@ module io.doudou.core {
             io.doudou.http.syntax,
             io.doudou.mcp;
     exports io.doudou.option;
+    exports io.doudou.option.folder to
+            io.doudou.app,
+            io.doudou.data;
     exports io.doudou.outgoing to
             io.doudou.app,
             io.doudou.http.api,

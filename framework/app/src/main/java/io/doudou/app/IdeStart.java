@@ -2,6 +2,7 @@ package io.doudou.app;
 
 import io.doudou.debug.IdeSettings;
 import io.doudou.option.Settings;
+import io.doudou.option.folder.ProgramFolder;
 import io.doudou.time.Breakpoints;
 
 import java.io.IOException;
@@ -33,7 +34,19 @@ final class IdeStart {
         if (offer.isPresent()) {
             return read(offer.get(), arguments);
         }
+        var folder = ProgramFolder.ofProcess();
+        if (folder.isPresent()) {
+            tell(folder.get());
+        }
         return Settings.read(arguments, System.getenv(), Path.of(""));
+    }
+
+    private static void tell(ProgramFolder folder) {
+        if (folder.binds()) {
+            say("using the settings and the database of " + folder.home());
+        } else {
+            folder.warning().ifPresent(warning -> say("warning: " + warning));
+        }
     }
 
     /** Joins the run that waits for this process; empty if there is none. */

@@ -7,6 +7,7 @@ import io.doudou.http.Route;
 import io.doudou.option.Settings;
 import io.doudou.process.ExitGuard;
 import io.doudou.process.Signals;
+import io.doudou.release.GeneratedFrom;
 import io.doudou.release.Release;
 import io.doudou.time.Ticker;
 
@@ -131,6 +132,10 @@ record Launch(Settings settings, @Nullable Logging logging) {
      *     others
      */
     void started(List<Route> routes, List<Route> management, String root, String address) {
+        var path = System.getProperty("jdk.module.path", System.getProperty("java.class.path", ""));
+        for (var warning : new GeneratedFrom(path).warnings()) {
+            LOG.log(Level.WARNING, warning);
+        }
         if (logging != null) {
             var text = new StartText(logging.console());
             if (settings.get(ApplicationOptions.BANNER)) {

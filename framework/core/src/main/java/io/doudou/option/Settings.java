@@ -2,6 +2,8 @@ package io.doudou.option;
 
 import io.doudou.api.Api;
 import io.doudou.api.Experimental;
+import io.doudou.option.folder.ProgramFolder;
+import io.doudou.option.folder.RelativePaths;
 
 import org.jspecify.annotations.Nullable;
 
@@ -75,7 +77,8 @@ public final class Settings {
      * {@code .env.<GDD_ENV>} and {@code .env}. A file that is not in {@code folder} is looked for
      * in the parent folder; a missing file is not an error. In a repository with {@code
      * doudou.defaults} 0.3.0, the files of all folders up to its root are read, and the nearest
-     * value wins.
+     * value wins. With the defaults of 0.5.0, an empty {@code folder} stands for that of the
+     * program's module if an IDE has started it elsewhere in the repository.
      *
      * @param arguments {@code --name value}, {@code --name=value}, or {@code --name} for true
      * @throws IllegalArgumentException when an argument or a file cannot be read, saying which
@@ -148,19 +151,21 @@ public final class Settings {
      * cannot be read is ignored, and listed in {@link #mistakes}.
      */
     public static Settings read(String[] arguments, Map<String, String> environment, Path folder) {
+        var home = folder.toString().isEmpty() ? ProgramFolder.ofSettings() : folder;
+        var paths = home.equals(folder) ? null : new RelativePaths(home);
         var unreadable = new ArrayList<String>();
         var sources = new ArrayList<SettingsSource>();
         sources.add(Arguments.read(arguments, unreadable));
         sources.add(SettingsSource.of("the environment", environment));
-        var found = new SettingsFiles(folder);
+        var found = new SettingsFiles(home);
         int profileIndex = sources.size();
-        sources.addAll(envFiles(".env", found, unreadable));
+        sources.addAll(envFiles(".env", found, paths, unreadable));
         var name = environment(sources, unreadable);
         if (!name.isEmpty()) {
-            sources.addAll(profileIndex, envFiles(".env." + name, found, unreadable));
+            sources.addAll(profileIndex, envFiles(".env." + name, found, paths, unreadable));
         }
         return new Settings(
-                sources, Map.of(), unreadable, found.warnings(name), new SecretFiles(folder));
+                sources, Map.of(), unreadable, found.warnings(name), new SecretFiles(home));
     }
 
     private static String environment(List<SettingsSource> sources, List<String> unreadable) {
@@ -174,11 +179,18 @@ public final class Settings {
     }
 
     private static List<SettingsSource> envFiles(
-            String name, SettingsFiles found, List<String> unreadable) {
+            String name,
+            SettingsFiles found,
+            @Nullable RelativePaths paths,
+            List<String> unreadable) {
         var sources = new ArrayList<SettingsSource>();
         for (var file : found.named(name)) {
             try {
-                sources.add(SettingsSource.of(found.label(file), EnvFile.read(file)));
+                var variables = EnvFile.read(file);
+                sources.add(
+                        SettingsSource.of(
+                                found.label(file),
+                                paths == null ? variables : paths.resolve(variables)));
             } catch (IllegalArgumentException wrong) {
                 unreadable.add(String.valueOf(wrong.getMessage()));
             }

@@ -2,6 +2,7 @@ package io.doudou.option;
 
 import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
+import io.doudou.option.folder.SourceRepository;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

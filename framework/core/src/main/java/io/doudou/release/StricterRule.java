@@ -162,7 +162,11 @@ public enum StricterRule {
     ADD_LOGIN_MARKS(
             "0.5.0", "after doudou add login, a service refuses to start until it has an issuer"),
     GROUPS_AS_ROLES(
-            "0.5.0", "at run time: a token's groups count as roles only if a setting names them");
+            "0.5.0", "at run time: a token's groups count as roles only if a setting names them"),
+    PROGRAM_FOLDER(
+            "0.5.0",
+            "no error, but other settings: a main method or test that an IDE starts in the root"
+                    + " uses the .env and the database of its module");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

@@ -16,5 +16,5 @@ import java.lang.annotation.Target;
 @Api
 @Documented
 @Target(ElementType.TYPE)
-@Retention(RetentionPolicy.SOURCE)
+@Retention(RetentionPolicy.CLASS)
 public @interface ExactNumbers {}

@@ -15,5 +15,5 @@ import java.lang.annotation.Target;
 @Api
 @Documented
 @Target(ElementType.TYPE)
-@Retention(RetentionPolicy.SOURCE)
+@Retention(RetentionPolicy.CLASS)
 public @interface Remote {}

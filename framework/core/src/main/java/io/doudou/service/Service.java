@@ -15,7 +15,7 @@ import java.lang.annotation.Target;
 @Api
 @Documented
 @Target(ElementType.TYPE)
-@Retention(RetentionPolicy.SOURCE)
+@Retention(RetentionPolicy.CLASS)
 public @interface Service {
 
     /**

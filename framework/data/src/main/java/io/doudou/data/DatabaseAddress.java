@@ -3,6 +3,7 @@ package io.doudou.data;
 import io.doudou.api.Api;
 import io.doudou.data.engine.H2File;
 import io.doudou.option.Settings;
+import io.doudou.option.folder.ProgramFolder;
 
 import org.jspecify.annotations.Nullable;
 
@@ -38,9 +39,9 @@ public record DatabaseAddress(String url, String user, String password) {
     /** An unnamed in-memory URL, for which H2 gives each connection its own empty database. */
     private static final Pattern UNNAMED_MEMORY_URL = Pattern.compile("^jdbc:h2:mem:(?=;|$)");
 
-    /** The address that the settings name, for a program that runs in the folder of its project. */
+    /** The address that the settings name, for the program of this process. */
     static DatabaseAddress of(Settings settings) {
-        return of(settings, Path.of(""));
+        return of(settings, ProgramFolder.ofSettings());
     }
 
     /**

@@ -174,7 +174,7 @@ public final class Doudou implements Runnable {
                 .addSubcommand(new Name(context))
                 .addSubcommand(new Demo(context))
                 .addSubcommand(new Completion(context))
-                .addSubcommand(new InstallLibraries())
+                .addSubcommand(new InstallLibraries(context))
                 .addSubcommand(new Version(context));
     }
 

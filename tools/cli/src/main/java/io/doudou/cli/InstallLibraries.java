@@ -17,9 +17,19 @@ import java.util.concurrent.Callable;
         header = "Install the libraries of this release into the local Maven repository.")
 final class InstallLibraries implements Callable<Integer> {
 
+    private final CommandContext context;
+
+    InstallLibraries(CommandContext context) {
+        this.context = context;
+    }
+
     @Override
     public Integer call() throws IOException {
-        Installation.addLibraries();
+        var release = Installation.current();
+        if (release.isPresent()) {
+            var folder = release.get().installLibraries();
+            context.terminal().line("The libraries are in Maven's local repository, " + folder);
+        }
         return 0;
     }
 }

@@ -74,6 +74,9 @@ final class Pack implements Callable<Integer> {
         var packed = packing.pack(context, service, Manifests.serviceName(home), !withoutCache);
         var script = new StartScript(packed);
         show(home, script.write());
+        script.writeForWindows();
+        packing.runtimeWarning(System.getProperty("os.name", ""))
+                .ifPresent(context.terminal()::warning);
         if (service.isGateway()) {
             addStaticFiles(context, home, packed);
         }

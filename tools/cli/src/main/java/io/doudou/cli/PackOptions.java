@@ -13,6 +13,7 @@ import picocli.CommandLine.Option;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /** The command-line options shared by all commands that package a service. */
 final class PackOptions {
@@ -35,6 +36,14 @@ final class PackOptions {
 
     void addRuntime() {
         runtime = true;
+    }
+
+    /** Most services run on Linux, wherever they were packed. */
+    Optional<String> runtimeWarning(String system) {
+        return Optional.of(
+                        "the runtime is for %s only; for Linux, pack there or leave out --runtime"
+                                .formatted(system))
+                .filter(_ -> runtime && !system.equals("Linux"));
     }
 
     /** Packages a built service into the project's output folder. */

@@ -4,6 +4,7 @@ import io.doudou.cli.change.GitRevision;
 import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.ModuleContract;
+import io.doudou.cli.project.Outputs;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Service;
 import io.doudou.cli.shell.Program;
@@ -11,6 +12,7 @@ import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.contract.Break;
 import io.doudou.contract.Contract;
+import io.doudou.contract.MigrationVersions;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -57,11 +59,32 @@ final class ProjectContracts {
         }
         var services =
                 folders.stream().map(it -> ServiceBuild.withoutContractWarnings(it).run()).toList();
+        for (int i = 0; i < services.size(); i++) {
+            // Maven also builds the services that the tests of a later one need.
+            if (services.get(i).project().modules().stream().anyMatch(Outputs::areDisturbed)) {
+                ServiceBuild.withoutContractWarnings(folders.get(i)).run();
+            }
+        }
         for (var service : services) {
+            refuseClashingMigrations(service);
             new ProjectContracts(context, ModuleContract.of(service.project())).release();
             Manifests.comingName(service.project().home()).ifPresent(context.terminal()::warning);
         }
         return services;
+    }
+
+    /** The generator reports these too, but Maven does not run it for a new resource alone. */
+    private static void refuseClashingMigrations(Service service) {
+        for (var module : service.project().modules()) {
+            try {
+                var clashes = MigrationVersions.clashes(module.resources());
+                if (!clashes.isEmpty()) {
+                    throw new Failure(module.name() + " cannot be released", clashes);
+                }
+            } catch (IOException broken) {
+                throw new Failure("cannot read " + module.resources() + ": " + broken, broken);
+            }
+        }
     }
 
     private void release() {

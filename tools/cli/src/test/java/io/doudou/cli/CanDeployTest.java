@@ -298,13 +298,10 @@ class CanDeployTest {
     void aNodeWithContractsOfTheFirstFormatIsAskedAndOneWithHttpAloneHasNoProcedures()
             throws Exception {
         var earlier = shop.project(ORDERS, "Order getOrder", "@Get(\"/order\") Order findOrder");
-        var resource =
-                ShopVersions.build(earlier)
-                        .module()
-                        .classes()
-                        .resolve(Contract.FOLDER + "shop.Orders");
-        Files.writeString(resource, Contract.read(resource).inFormat(Contract.FIRST_FORMAT).text());
         try (var other = new ShopVersions(folder)) {
+            var resource = other.load(earlier).resolve(Contract.FOLDER + "shop.Orders");
+            Files.writeString(
+                    resource, Contract.read(resource).inFormat(Contract.FIRST_FORMAT).text());
             other.start(earlier, Map.of("GDD_PROTOCOLS", "http"));
 
             assertAnswer(other.canDeploy(orders), 0, "changes of the access rules of orders 1.4");

@@ -120,10 +120,17 @@ final class ShopVersions implements AutoCloseable {
                 .run();
     }
 
+    /** Builds a project for {@link #start}, and returns the folder of its classes. */
+    Path load(Path project) throws IOException {
+        var classes = build(project).module().classes();
+        var urls = new URL[] {classes.toUri().toURL()};
+        loaders.put(project, new URLClassLoader(urls, getClass().getClassLoader()));
+        return classes;
+    }
+
     Application start(Path project, Map<String, String> more) throws Exception {
         if (!loaders.containsKey(project)) {
-            var classes = new URL[] {build(project).module().classes().toUri().toURL()};
-            loaders.put(project, new URLClassLoader(classes, getClass().getClassLoader()));
+            load(project);
         }
         var settings =
                 new HashMap<>(

@@ -22,10 +22,12 @@ import javax.lang.model.util.Elements;
 final class BreakOrigins {
 
     private final Elements elements;
+    private final SourceFiles sources;
     private final Map<String, Described> sections = new HashMap<>();
 
-    BreakOrigins(Elements elements) {
+    BreakOrigins(Elements elements, SourceFiles sources) {
         this.elements = elements;
+        this.sources = sources;
     }
 
     void add(Described described) {
@@ -117,7 +119,7 @@ final class BreakOrigins {
 
     private Optional<Element> source(String name) {
         return Optional.ofNullable(elements.getTypeElement(name))
-                .filter(new SourceFiles(elements)::contain)
+                .filter(sources::contain)
                 .map(Element.class::cast);
     }
 }

@@ -14,16 +14,13 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 
 import javax.annotation.processing.ProcessingEnvironment;
-import javax.annotation.processing.RoundEnvironment;
 import javax.lang.model.element.TypeElement;
 import javax.tools.Diagnostic;
 
@@ -34,29 +31,24 @@ import javax.tools.Diagnostic;
 final class ContractCheck {
 
     private final ProcessingEnvironment environment;
+    private final ModuleFolders folders;
     private final ContractFiles files;
-    private final BreakOrigins origins;
+    private final List<Described> models = new ArrayList<>();
     private final Map<String, Section> sections = new HashMap<>();
-
-    /** The top-level types of this compilation, which in an incremental build are not all. */
-    private final Set<String> roots = new HashSet<>();
 
     private Contract released = Contract.EMPTY;
 
-    ContractCheck(ProcessingEnvironment environment) {
+    ContractCheck(ProcessingEnvironment environment, ModuleFolders folders) {
         this.environment = environment;
-        this.files = new ContractFiles(environment);
-        this.origins = new BreakOrigins(environment.getElementUtils());
+        this.folders = folders;
+        this.files = new ContractFiles(environment, folders);
     }
 
     /** Finds the file by any source, because the interfaces may be generated, or all be gone. */
-    void begin(RoundEnvironment round) {
-        for (var element : round.getRootElements()) {
-            if (element instanceof TypeElement type) {
-                roots.add(type.getQualifiedName().toString());
-                released = released.isEmpty() ? files.released(type) : released;
-            }
-        }
+    void begin(TypeElement root, Reporter reporter) {
+        var own = files.released(root);
+        files.takeProblems().forEach(problem -> reporter.error(problem, root));
+        released = released.isEmpty() ? own : released;
     }
 
     /**
@@ -66,11 +58,7 @@ final class ContractCheck {
      */
     SectionNumbers.Numbered add(Described described, Shapes shapes, TypeElement type)
             throws IOException {
-        var locks =
-                new NumberLocks(
-                        environment.getFiler(),
-                        described.model().javaName(),
-                        files.resources(type));
+        var locks = new NumberLocks(folders, type, described.model().javaName());
         var numbered =
                 SectionNumbers.of(
                         described.section(),
@@ -106,21 +94,27 @@ final class ContractCheck {
 
     private void record(Section section, Described described) {
         sections.put(section.javaName(), section);
-        origins.add(described);
+        models.add(described);
     }
 
-    /** Reports each harmful change at its place in the sources, if it has one. */
-    void report(Diagnostic.Kind kind, BiConsumer<Diagnostic.Kind, Problem> reporter)
-            throws IOException {
+    /**
+     * Reports each harmful change at its place in the sources, if it has one.
+     *
+     * @param roots the top-level types of this compilation, which in an incremental build are not
+     *     all
+     */
+    void report(Diagnostic.Kind kind, Set<String> roots, Reporter reporter) throws IOException {
         if (released.isEmpty()) {
             return;
         }
-        var changes = Changes.of(released, current(), LocalDate.now(ZoneOffset.UTC));
+        var origins = new BreakOrigins(environment.getElementUtils(), reporter.sources());
+        models.forEach(origins::add);
+        var changes = Changes.of(released, current(roots), LocalDate.now(ZoneOffset.UTC));
         for (var each : changes.refused()) {
-            reporter.accept(kind, new Problem(origins.of(each.location()), each.refusal()));
+            reporter.report(kind, new Problem(origins.of(each.location()), each.refusal()));
         }
         for (var each : changes.warned()) {
-            reporter.accept(
+            reporter.report(
                     Diagnostic.Kind.WARNING,
                     new Problem(origins.of(each.location()), each.message()));
         }
@@ -130,16 +124,16 @@ final class ContractCheck {
      * Types that an incremental build leaves alone count as they were compiled, or else as
      * released.
      */
-    private Contract current() throws IOException {
+    private Contract current(Set<String> roots) throws IOException {
         var all = new HashMap<>(sections);
         Stream.of(files.compiled(), released)
                 .flatMap(each -> each.sections().stream())
-                .filter(each -> isLeftAlone(each.javaName()))
+                .filter(each -> isLeftAlone(each.javaName(), roots))
                 .forEach(each -> all.putIfAbsent(each.javaName(), each));
         return Contract.of(List.copyOf(all.values()));
     }
 
-    private boolean isLeftAlone(String javaName) {
+    private boolean isLeftAlone(String javaName, Set<String> roots) {
         return !roots.contains(javaName)
                 && environment.getElementUtils().getTypeElement(javaName) != null;
     }

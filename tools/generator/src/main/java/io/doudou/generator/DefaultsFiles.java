@@ -1,11 +1,11 @@
 package io.doudou.generator;
 
+import io.doudou.generator.read.ResourceFiles;
 import io.doudou.release.CompiledDefaults;
 import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -13,7 +13,6 @@ import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.util.ElementFilter;
-import javax.tools.StandardLocation;
 
 /** Writes the resources from which a running program learns its {@link CompiledDefaults}. */
 final class DefaultsFiles {
@@ -26,20 +25,24 @@ final class DefaultsFiles {
     }
 
     /** Records the defaults of a class, if it has a main method. */
-    void writeIfProgram(TypeElement type, ReleaseNumber defaults) {
-        if (ElementFilter.methodsIn(type.getEnclosedElements()).stream()
-                .filter(method -> method.getSimpleName().contentEquals("main"))
-                .anyMatch(method -> method.getReturnType().getKind() == TypeKind.VOID)) {
+    void writeIfProgram(TypeElement type, ReleaseNumber defaults) throws IOException {
+        if (isProgram(type)) {
             write(CompiledDefaults.PROGRAMS, type, defaults);
         }
     }
 
+    static boolean isProgram(TypeElement type) {
+        return ElementFilter.methodsIn(type.getEnclosedElements()).stream()
+                .filter(method -> method.getSimpleName().contentEquals("main"))
+                .anyMatch(method -> method.getReturnType().getKind() == TypeKind.VOID);
+    }
+
     /** Records the defaults of an interface or table. */
-    void writeForType(TypeElement type, ReleaseNumber defaults) {
+    void writeForType(TypeElement type, ReleaseNumber defaults) throws IOException {
         write(CompiledDefaults.TYPES, type, defaults);
     }
 
-    private void write(String folder, TypeElement type, ReleaseNumber defaults) {
+    private void write(String folder, TypeElement type, ReleaseNumber defaults) throws IOException {
         var name = folder + environment.getElementUtils().getBinaryName(type);
         if (!written.add(name)) {
             return;
@@ -47,13 +50,6 @@ final class DefaultsFiles {
         var given = environment.getOptions().get(StricterRule.PROPERTY);
         var isUnnamed = given == null || given.isBlank() || given.equals(CompiledDefaults.UNNAMED);
         var text = isUnnamed ? CompiledDefaults.UNNAMED : defaults.toString();
-        var filer = environment.getFiler();
-        try (var out =
-                filer.createResource(StandardLocation.CLASS_OUTPUT, "", name, type)
-                        .openOutputStream()) {
-            out.write((text + "\n").getBytes(StandardCharsets.UTF_8));
-        } catch (IOException failure) {
-            environment.getMessager().printError("cannot write " + name + ": " + failure, type);
-        }
+        ResourceFiles.besideClasses(environment.getFiler()).write(name, text + "\n", type);
     }
 }

@@ -3,53 +3,34 @@ package io.doudou.generator;
 import io.doudou.generator.model.JavaName;
 import io.doudou.generator.shape.NumberLock;
 
-import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
-import java.util.Optional;
 
-import javax.annotation.processing.Filer;
-import javax.tools.StandardLocation;
+import javax.lang.model.element.TypeElement;
 
 /**
  * Loads the field-number files of an interface: its own, and the one for messages that the
  * interfaces of its package share. Both are resources in that package.
- *
- * @param resources the folder beside the sources, for builds that do not copy it before compiling
  */
-record NumberLocks(Filer filer, JavaName type, Optional<Path> resources) {
+record NumberLocks(ModuleFolders folders, TypeElement type, JavaName name) {
 
     NumberLock own() {
-        return load(type.simpleName());
+        return load(name.simpleName() + NumberLock.SUFFIX);
     }
 
     NumberLock shared() {
-        return load(NumberLock.SHARED);
+        return load(NumberLock.SHARED + NumberLock.SUFFIX);
     }
 
-    private NumberLock load(String baseName) {
-        var name = baseName + NumberLock.SUFFIX;
+    private NumberLock load(String file) {
+        var path = ModuleFolders.path(name.packageName(), file);
         try {
-            var source =
-                    resources
-                            .map(
-                                    it ->
-                                            it.resolve(type.packageName().replace('.', '/'))
-                                                    .resolve(name))
-                            .filter(Files::exists);
-            if (source.isPresent()) {
-                return NumberLock.parse(
-                        new String(Files.readAllBytes(source.get()), StandardCharsets.UTF_8));
-            }
-            var file = filer.getResource(StandardLocation.CLASS_OUTPUT, type.packageName(), name);
-            return NumberLock.parse(file.getCharContent(true).toString());
-        } catch (NoSuchFileException | FileNotFoundException noFile) {
-            return NumberLock.EMPTY;
+            var source = folders.readSource(type, path);
+            return (source.isPresent() ? source : folders.readCopy(path))
+                    .map(bytes -> NumberLock.parse(new String(bytes, StandardCharsets.UTF_8)))
+                    .orElse(NumberLock.EMPTY);
         } catch (IOException | IllegalArgumentException failure) {
-            throw new IllegalArgumentException(name + ": " + failure.getMessage(), failure);
+            throw new IllegalArgumentException(file + ": " + failure.getMessage(), failure);
         }
     }
 }

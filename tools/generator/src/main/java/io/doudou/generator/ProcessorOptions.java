@@ -99,8 +99,8 @@ final class ProcessorOptions {
     }
 
     /** A build that has no version passes an empty one. */
-    private static String version(String given) {
-        return given.isBlank() ? Options.NONE.version() : given.strip();
+    private static String version(@Nullable String given) {
+        return given == null || given.isBlank() ? Options.NONE.version() : given.strip();
     }
 
     private static <T> T choice(

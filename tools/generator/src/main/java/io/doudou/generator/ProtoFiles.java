@@ -115,7 +115,7 @@ public record ProtoFiles(Map<String, String> texts, Map<String, List<String>> pr
         void read(TypeElement type) {
             try {
                 var lock = lock(type.getSimpleName() + LOCK_SUFFIX);
-                all.add(DoudouProcessor.isService(type) ? service(type, lock) : topics(type, lock));
+                all.add(TypeGenerator.isService(type) ? service(type, lock) : topics(type, lock));
             } catch (IllegalArgumentException errors) {
                 refuse(type.getQualifiedName().toString(), errors);
             }

@@ -430,7 +430,7 @@ class ContractTest {
         assertThat(Compilation.of(Compilation.Compiler.ECLIPSE, List.of(source), output).errors())
                 .singleElement()
                 .asString()
-                .contains("Orders.java:1", "@JsonName(\"cents\")");
+                .contains("Orders.java:3", "@JsonName(\"cents\")");
     }
 
     static Stream<Path> samples() throws IOException {

@@ -7,6 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.doudou.contract.Contract;
 import io.doudou.contract.Location;
 import io.doudou.release.CompiledDefaults;
+import io.doudou.release.GeneratedFrom;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,10 +66,13 @@ class IncrementalTest {
                     "UserServiceClient.java",
                     "UserServiceJson.java",
                     "UserServiceShapes.java",
-                    "UserService.openapi.json",
-                    "UserService.openapi31.json",
-                    "UserService.endpoints.json",
+                    "shop/UserService.openapi.json",
+                    "shop/UserService.openapi31.json",
+                    "shop/UserService.endpoints.json",
                     CompiledDefaults.TYPES + "shop.UserService",
+                    GeneratedFrom.INPUTS + "shop.UserService",
+                    GeneratedFrom.VERSIONS + "shop.UserService",
+                    "META-INF/doudou/comments/shop.UserService",
                     Contract.FOLDER + "shop.UserService");
 
     @TempDir private Path sources;
@@ -91,15 +95,17 @@ class IncrementalTest {
     }
 
     @Test
-    void everyFileNamesTheOneInterfaceThatItCameFrom() throws IOException {
+    void everyFileNamesTheOneTypeThatItCameFrom() throws IOException {
         var written = compile("UserService.java", "OrderService.java", "Person.java");
 
-        assertThat(written).hasSize(18);
+        assertThat(written).hasSize(26);
         written.forEach(
                 (file, origins) -> {
                     var owner =
                             USER_FILES.contains(file) ? "UserService.java" : "OrderService.java";
-                    assertThat(origins).as(file).containsExactly(owner);
+                    assertThat(origins)
+                            .as(file)
+                            .containsExactly(file.endsWith("shop.Person") ? "Person.java" : owner);
                 });
     }
 
@@ -192,6 +198,8 @@ class IncrementalTest {
         private void recordOrigins(String file, FileObject... origins) {
             if (file.endsWith(ProtoFiles.LOCK_SUFFIX)
                     || file.endsWith(".examples.json")
+                    || file.equals("doudou.probe")
+                    || (file.startsWith("META-INF/doudou/comments/") && origins.length == 0)
                     || file.equals(Contract.FILE)) {
                 return; // only read, never written
             }

@@ -12,6 +12,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
 /** Precompiled interfaces and records from another module behave like those in source form. */
 class LibraryTest {
@@ -19,11 +20,19 @@ class LibraryTest {
     private static final Path FOLDER = Path.of("src/test/resources/library");
 
     @TempDir private Path output;
+    @TempDir private Path sourcesOfLibrary;
+
+    /** Its jar would not have what lies among its generated sources. */
+    private void compileLibrary(String... options) throws IOException {
+        var all = Stream.concat(Stream.of("-s", sourcesOfLibrary.toString()), Stream.of(options));
+        Compilation.of(
+                Compiler.JAVAC, FOLDER.resolve("before"), output, all.toArray(String[]::new));
+    }
 
     /** Uses javac only: the Eclipse compiler does not report parameter names from class files. */
     @Test
     void annotationsOnLibraryTypesAreKept() throws IOException {
-        Compilation.of(Compiler.JAVAC, FOLDER.resolve("before"), output, "-parameters");
+        compileLibrary("-parameters");
 
         var service = Compilation.of(Compiler.JAVAC, FOLDER.resolve("after"), output);
 
@@ -40,7 +49,7 @@ class LibraryTest {
     @ParameterizedTest
     @EnumSource
     void namesThatALibraryDidNotKeepAreAProblem(Compiler compiler) throws IOException {
-        Compilation.of(Compiler.JAVAC, FOLDER.resolve("before"), output);
+        compileLibrary();
 
         var service = Compilation.of(compiler, FOLDER.resolve("after"), output);
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Builds a {@link Library.Book}. Not thread-safe. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @SuppressWarnings({"deprecation", "removal"})
 @NullUnmarked
 final class BookBuilder {

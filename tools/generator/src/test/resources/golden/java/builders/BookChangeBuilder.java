@@ -9,6 +9,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Builds a {@link Library.BookChange}. Not thread-safe. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @SuppressWarnings({"deprecation", "removal"})
 @NullUnmarked
 final class BookChangeBuilder {

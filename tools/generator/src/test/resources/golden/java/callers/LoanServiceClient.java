@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link LoanService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class LoanServiceClient implements LoanService {
 

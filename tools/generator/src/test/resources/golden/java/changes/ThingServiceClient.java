@@ -9,6 +9,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link ThingService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class ThingServiceClient implements ThingService {
 

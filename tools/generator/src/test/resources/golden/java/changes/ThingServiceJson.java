@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** How the types of {@link ThingService} are read and written as JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class ThingServiceJson {
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Serves {@link ThingService}: a route for each of its methods. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class ThingServiceRoutes {
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** How the types of {@link LoanService} are read and written as JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class LoanServiceJson {
 

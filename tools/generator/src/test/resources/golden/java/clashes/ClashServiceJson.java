@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** How the types of {@link ClashService} are read and written as JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class ClashServiceJson {
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link ClinicService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class ClinicServiceClient implements ClinicService {
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** How the types of {@link ClinicService} are read and written as JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class ClinicServiceJson {
 

@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Serves {@link ClinicService}: a route for each of its methods. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class ClinicServiceRoutes {
 

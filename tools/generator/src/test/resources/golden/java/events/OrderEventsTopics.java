@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Publishes and receives the events of {@link OrderEvents}. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class OrderEventsTopics implements OrderEvents {
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link EvolvingService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class EvolvingServiceClient implements EvolvingService {
 

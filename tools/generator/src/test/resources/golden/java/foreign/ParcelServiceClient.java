@@ -10,6 +10,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link ParcelService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class ParcelServiceClient implements ParcelService {
 

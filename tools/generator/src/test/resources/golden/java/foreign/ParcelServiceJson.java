@@ -9,6 +9,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** How the types of {@link ParcelService} are read and written as JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class ParcelServiceJson {
 

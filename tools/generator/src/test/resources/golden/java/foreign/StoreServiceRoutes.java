@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Serves {@link StoreService}: a route for each of its methods. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class StoreServiceRoutes {
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link ChildService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class ChildServiceClient implements ChildService {
 

@@ -10,6 +10,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** How the types of {@link ChildService} are read and written as JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class ChildServiceJson {
 

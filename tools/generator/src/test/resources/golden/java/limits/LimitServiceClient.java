@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link LimitService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class LimitServiceClient implements LimitService {
 

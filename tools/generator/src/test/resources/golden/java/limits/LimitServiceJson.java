@@ -23,6 +23,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** How the types of {@link LimitService} are read and written as JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class LimitServiceJson {
 

@@ -21,6 +21,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Serves {@link LimitService}: a route for each of its methods. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class LimitServiceRoutes {
 

@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link OrderService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class OrderServiceClient implements OrderService {
 

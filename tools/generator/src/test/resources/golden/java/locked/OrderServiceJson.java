@@ -11,6 +11,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** How the types of {@link OrderService} are read and written as JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class OrderServiceJson {
 

@@ -8,6 +8,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** The message descriptors of {@link NameService}, for encodings other than JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class NameServiceShapes {
 

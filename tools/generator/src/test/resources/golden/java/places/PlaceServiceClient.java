@@ -20,6 +20,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link PlaceService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class PlaceServiceClient implements PlaceService {
 

@@ -18,6 +18,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Serves {@link PlaceService}: a route for each of its methods. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class PlaceServiceRoutes {
 

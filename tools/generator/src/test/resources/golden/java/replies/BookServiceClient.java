@@ -16,6 +16,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link BookService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class BookServiceClient implements BookService {
 

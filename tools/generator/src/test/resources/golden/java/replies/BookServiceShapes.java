@@ -8,6 +8,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** The message descriptors of {@link BookService}, for encodings other than JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class BookServiceShapes {
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link UserService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class UserServiceClient implements UserService {
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Serves {@link UserService}: a route for each of its methods. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class UserServiceRoutes {
 

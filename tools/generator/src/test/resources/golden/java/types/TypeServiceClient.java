@@ -15,6 +15,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link TypeService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class TypeServiceClient implements TypeService {
 

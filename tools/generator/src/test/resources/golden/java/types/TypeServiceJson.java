@@ -28,6 +28,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** How the types of {@link TypeService} are read and written as JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class TypeServiceJson {
 

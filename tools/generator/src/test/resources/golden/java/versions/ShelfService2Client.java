@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link ShelfService2} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class ShelfService2Client implements ShelfService2 {
 

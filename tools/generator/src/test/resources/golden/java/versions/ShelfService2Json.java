@@ -10,6 +10,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** How the types of {@link ShelfService2} are read and written as JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class ShelfService2Json {
 

@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Serves {@link ShelfService2}: a route for each of its methods. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class ShelfService2Routes {
 

@@ -13,6 +13,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link ShelfService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @SuppressWarnings({"deprecation", "removal"})
 @NullUnmarked
 public final class ShelfServiceClient implements ShelfService {

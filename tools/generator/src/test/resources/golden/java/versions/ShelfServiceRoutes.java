@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Serves {@link ShelfService}: a route for each of its methods. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @SuppressWarnings({"deprecation", "removal"})
 @NullUnmarked
 public final class ShelfServiceRoutes {

@@ -12,6 +12,7 @@ import org.jspecify.annotations.NullUnmarked;
 
 /** Calls {@link StayService} remotely: one request for each call. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class StayServiceClient implements StayService {
 

@@ -3,6 +3,7 @@ package io.doudou.lanes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -17,6 +18,9 @@ record Turns(int number, RecordedTimes times) {
     private static final int COUNT = 6;
 
     private static final double PROCESSOR_SECONDS_MIN = 10;
+
+    /** Each is the only test of a way in which most users work. */
+    private static final Set<String> ALWAYS = Set.of("io.doudou.installed.LanguageServerTest");
 
     private record Expensive(Job job, String name, double seconds) {}
 
@@ -54,7 +58,8 @@ record Turns(int number, RecordedTimes times) {
                 .filter(
                         it ->
                                 it.seconds() >= PROCESSOR_SECONDS_MIN
-                                        && !it.name().endsWith("ContractTest"))
+                                        && !it.name().endsWith("ContractTest")
+                                        && !ALWAYS.contains(it.name()))
                 .sorted(Comparator.comparingDouble(Expensive::seconds).reversed())
                 .toList();
     }

@@ -11,6 +11,7 @@ import javax.annotation.processing.Generated;
 
 /** How the types of {@link PriceEvents} are read and written as JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class PriceEventsJson {
 

@@ -10,6 +10,7 @@ import javax.annotation.processing.Generated;
 
 /** The message descriptors of {@link PriceEvents}, for encodings other than JSON. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 final class PriceEventsShapes {
 

@@ -14,6 +14,7 @@ import javax.annotation.processing.Generated;
 
 /** Publishes and receives the events of {@link PriceEvents}. */
 @Generated("io.doudou.generator")
+@io.doudou.api.Generated
 @NullUnmarked
 public final class PriceEventsTopics implements PriceEvents {
 

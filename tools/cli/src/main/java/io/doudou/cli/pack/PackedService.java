@@ -64,15 +64,22 @@ public record PackedService(
 
     /** The {@code java} executable that runs the service on this machine. */
     String java() {
-        var own = folder.resolve(JAVA);
-        return Files.exists(own)
-                ? own.toString()
+        return hasRuntime()
+                ? folder.resolve(JAVA).toString()
                 : Path.of(System.getProperty("java.home"), "bin", "java").toString();
+    }
+
+    private boolean hasRuntime() {
+        return Files.exists(folder.resolve(JAVA)) || hasWindowsRuntime();
+    }
+
+    boolean hasWindowsRuntime() {
+        return Files.exists(folder.resolve(JAVA + ".exe"));
     }
 
     /** The command that starts the service when it is installed at {@code installFolder}. */
     public List<String> command(String installFolder) {
-        var java = Files.exists(folder.resolve(JAVA)) ? installFolder + "/" + JAVA : "java";
+        var java = hasRuntime() ? installFolder + "/" + JAVA : "java";
         var arguments = new ArrayList<>(List.of(java));
         arguments.addAll(FLAGS);
         if (Files.exists(cacheFile())) {

@@ -2,6 +2,7 @@ package io.doudou.cli.pack;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Module;
+import io.doudou.cli.project.Outputs;
 import io.doudou.cli.project.Service;
 import io.doudou.option.SettingsFiles;
 
@@ -61,7 +62,19 @@ public final class Packing {
         } catch (IOException broken) {
             throw new Failure("cannot pack into " + packed.folder() + ": " + broken, broken);
         }
+        refuseForeignClasses();
         return packed;
+    }
+
+    /** An IDE may have compiled a save since the build. */
+    private void refuseForeignClasses() {
+        for (var module : service.project().modules()) {
+            if (Outputs.areDisturbed(module)) {
+                throw new Failure(
+                        "another program has changed %s since the build; run the command again"
+                                .formatted(module.classes()));
+            }
+        }
     }
 
     /** In a system, only settings protect the methods, and those are not packed. */

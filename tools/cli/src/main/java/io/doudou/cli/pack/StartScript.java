@@ -10,7 +10,7 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The files that start a packed service on a machine: a shell script, and a unit of systemd. */
+/** The files that start a packed service on a machine: scripts, and a unit of systemd. */
 public final class StartScript {
 
     private final PackedService service;
@@ -41,6 +41,38 @@ public final class StartScript {
                 """
                         .formatted(service.name(), java, cacheCheck(), mark, flags, program);
         return write("bin/" + service.name(), text, "rwxr-xr-x");
+    }
+
+    /**
+     * Writes {@code bin/NAME.cmd} for Windows, and returns its path. It uses no cache, because it
+     * cannot notice a jar that was replaced.
+     */
+    public Path writeForWindows() {
+        var java =
+                service.hasWindowsRuntime()
+                        ? "set \"java=%here%\\runtime\\bin\\java\""
+                        : "set \"java=java\"\n"
+                                + "if defined JAVA_HOME set \"java=%JAVA_HOME%\\bin\\java\"";
+        var mark = service.needsLogin() ? "set " + PackedService.LOGIN_MARK + "=true\n" : "";
+        var classPath = "%here%/" + PackedService.LIBRARIES + ";%here%/app/" + service.jar();
+        var text =
+                """
+                @echo off
+                rem Starts %s with Java 25 or later. Settings come from the environment, from .env in the current folder,
+                rem and from options such as --port 6061. JAVA_OPTS has options of the JVM, which win over those below.
+                setlocal
+                set "here=%%~dp0.."
+                %s
+                %s"%%java%%" %s %%JAVA_OPTS%% -cp "%s" %s %%*
+                """
+                        .formatted(
+                                service.name(),
+                                java,
+                                mark,
+                                String.join(" ", PackedService.FLAGS),
+                                classPath.replace('/', '\\'),
+                                service.mainClass());
+        return write("bin/" + service.name() + ".cmd", text.replace("\n", "\r\n"), "rw-r--r--");
     }
 
     /** The JVM would run the cached classes of a jar that was replaced. */

@@ -11,6 +11,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Map;
 
 /** Writes a packaged service as a zip file that preserves the executable permissions. */
@@ -42,6 +43,9 @@ public final class ZipArchive {
             Files.copy(file, copy, StandardCopyOption.COPY_ATTRIBUTES);
             if (file.getFileSystem().supportedFileAttributeViews().contains("posix")) {
                 Files.setPosixFilePermissions(copy, Files.getPosixFilePermissions(file));
+            } else if (name.equals("bin/" + service.name())) {
+                // Windows has no such permissions, and Linux needs them.
+                Files.setPosixFilePermissions(copy, PosixFilePermissions.fromString("rwxr-xr-x"));
             }
         }
     }

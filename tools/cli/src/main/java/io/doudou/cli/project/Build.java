@@ -3,6 +3,7 @@ package io.doudou.cli.project;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.contract.Contract;
 import io.doudou.release.CompiledDefaults;
+import io.doudou.release.GeneratedFrom;
 import io.doudou.release.Release;
 import io.doudou.release.StricterRule;
 
@@ -119,14 +120,14 @@ public final class Build {
         }
     }
 
-    /** Whether all classes are newer than the sources. */
+    /** Whether a command has built all classes, after the last change of a source. */
     public static boolean isCurrent(Project project) {
         return project.modules().stream().allMatch(Build::isCurrent);
     }
 
     static boolean isCurrent(Module module) {
         try {
-            if (!FileTree.hasContent(module.stamp(), stampOf(module))) {
+            if (!FileTree.hasContent(module.stamp(), stampOf(module)) || !Outputs.areOwn(module)) {
                 return false;
             }
             var built = Files.getLastModifiedTime(module.stamp());
@@ -137,17 +138,9 @@ public final class Build {
         }
     }
 
-    /**
-     * Classes from the generator of another build are not current. Nor are those that another tool
-     * has left: a Maven build that fails deletes them.
-     */
+    /** Classes from the generator of another build are not current. */
     private static byte[] stampOf(Module module) {
-        var classes =
-                Module.files(module.classes(), ".class").stream()
-                        .map(file -> Project.relativePath(module.classes(), file))
-                        .toList();
-        return (Release.CURRENT.id() + " " + classes.hashCode() + sourcesOf(module))
-                .getBytes(StandardCharsets.UTF_8);
+        return (Release.CURRENT.id() + sourcesOf(module)).getBytes(StandardCharsets.UTF_8);
     }
 
     /** Differs also after a file was overwritten with an older time, as by {@code cp -p}. */
@@ -201,6 +194,10 @@ public final class Build {
     /** Removes the stamp, so that a build that fails or is killed is repeated. */
     static void begin(Module module) {
         recompileOlderSources(module);
+        if (!Outputs.areOwn(module)) {
+            // Maven would keep the classes of an IDE, because they are newer than their sources.
+            MavenState.invalidate(module);
+        }
         invalidate(module);
         ModuleContract.recompileIfChanged(module);
         try {
@@ -228,6 +225,7 @@ public final class Build {
     static void finish(Module module) {
         try {
             if (Files.exists(module.startStamp())) { // A build may clean the folder.
+                Outputs.record(module);
                 var started = Files.getLastModifiedTime(module.startStamp());
                 Files.setLastModifiedTime(Files.write(module.stamp(), stampOf(module)), started);
             }
@@ -348,7 +346,7 @@ public final class Build {
         var kept = compilation.classes().keySet();
         for (var file : Module.files(module.classes(), "")) {
             var path = Project.relativePath(module.classes(), file);
-            if (isCompilerOutput(path) && !kept.contains(path)) {
+            if (!kept.contains(path) && isLeftOver(module, path)) {
                 invalidateDependents(module);
                 Files.delete(file);
             }
@@ -369,10 +367,18 @@ public final class Build {
                 .forEach(Build::invalidate);
     }
 
+    /** Maven keeps its copy of a renamed migration. Other files, such as a bundler's, stay. */
+    private static boolean isLeftOver(Module module, String path) {
+        return path.startsWith("db/migration/")
+                ? !Files.exists(module.resources().resolve(path))
+                : isCompilerOutput(path);
+    }
+
     private static boolean isCompilerOutput(String path) {
         return path.endsWith(".class")
                 || path.startsWith(Contract.FOLDER)
                 || path.startsWith(CompiledDefaults.FOLDER)
+                || path.startsWith(GeneratedFrom.FOLDER)
                 || DOCUMENTS.stream().anyMatch(path::endsWith);
     }
 

@@ -62,10 +62,16 @@ public record Installation(Path home) {
     public static boolean addLibraries() throws IOException {
         var release = current();
         if (release.isPresent()) {
-            var home = Path.of(System.getProperty("user.home"));
-            LocalRepository.of(System.getenv(), home).add(release.get());
+            MavenRepository.ofUser().findWith(release.get()).add(release.get());
         }
         return release.isPresent();
+    }
+
+    /** Copies the libraries to the repository that Maven names, and returns its folder. */
+    public Path installLibraries() throws IOException {
+        var repository = MavenRepository.ofUser().find();
+        repository.add(this);
+        return repository.folder();
     }
 
     /** Plugins need the same repository, because the compiler runs the generator. */

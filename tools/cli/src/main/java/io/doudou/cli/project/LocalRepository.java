@@ -1,7 +1,7 @@
 package io.doudou.cli.project;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -32,7 +32,7 @@ public record LocalRepository(Path folder) {
     private static final String ORIGINS = "_remote.repositories";
 
     /**
-     * The folder that Maven uses.
+     * The folder that the options and settings of a user name. {@link MavenRepository} knows more.
      *
      * @param environment has {@code MAVEN_OPTS} and {@code MAVEN_ARGS}
      * @param home of the user
@@ -46,22 +46,41 @@ public record LocalRepository(Path folder) {
                 .filter(word -> word.startsWith(PROPERTY))
                 .reduce((_, last) -> last)
                 .map(word -> new LocalRepository(Path.of(word.substring(PROPERTY.length()))))
-                .orElseGet(() -> inSettings(home.resolve(".m2"), home));
+                .orElseGet(() -> inSettings(environment, home));
     }
 
-    private static LocalRepository inSettings(Path folder, Path home) {
-        try {
-            var settings = folder.resolve("settings.xml");
-            var text = Files.exists(settings) ? Files.readString(settings) : "";
-            var found = SETTING.matcher(COMMENT.matcher(text).replaceAll(""));
-            if (found.find()) {
-                var path = found.group(1).replace("${user.home}", home.toString());
-                return new LocalRepository(Path.of(path));
-            }
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
+    private static LocalRepository inSettings(Map<String, String> environment, Path home) {
+        var settings = home.resolve(".m2/settings.xml");
+        var found = SETTING.matcher(COMMENT.matcher(read(settings)).replaceAll(""));
+        if (!found.find()) {
+            return new LocalRepository(settings.resolveSibling("repository"));
         }
-        return new LocalRepository(folder.resolve("repository"));
+        var path = found.group(1).replace("${user.home}", home.toString());
+        for (var variable : environment.entrySet()) {
+            path = path.replace("${env." + variable.getKey() + "}", variable.getValue());
+        }
+        if (path.contains("${") || path.contains("\uFFFD")) {
+            throw new Failure(
+                    "only Maven understands the localRepository in %s; put mvn on the PATH"
+                            .formatted(settings));
+        }
+        return new LocalRepository(Path.of(path));
+    }
+
+    /** A comment in another encoding does no harm. */
+    private static String read(Path settings) {
+        return Files.exists(settings)
+                ? new String(FileTree.read(settings), StandardCharsets.UTF_8)
+                : "";
+    }
+
+    /** Whether the libraries of the release were copied here before. */
+    boolean has(Installation release) {
+        var parent = "io/doudou/doudou-parent";
+        var versions = release.home().resolve("repository").resolve(parent).toFile().list();
+        return versions != null
+                && Arrays.stream(versions)
+                        .anyMatch(it -> Files.isDirectory(folder.resolve(parent).resolve(it)));
     }
 
     /**

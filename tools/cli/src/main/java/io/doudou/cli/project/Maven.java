@@ -3,7 +3,6 @@ package io.doudou.cli.project;
 import io.doudou.cli.shell.Outcome;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
-import io.doudou.cli.shell.Shell.MissingProgram;
 import io.doudou.cli.shell.Terminal;
 
 import java.io.File;
@@ -195,15 +194,7 @@ public final class Maven {
     }
 
     private Outcome run(Program program) {
-        try {
-            return shell.run(program);
-        } catch (MissingProgram missing) {
-            throw new Failure(
-                    Failure.TOOL_MISSING,
-                    "Maven is needed and `mvn` is not on the PATH; install Maven 3.8 or newer"
-                            + " (Debian: apt install maven, macOS: brew install maven)",
-                    List.of());
-        }
+        return new MavenCommand(shell, Terminal.system(System.getenv())::warning).run(program);
     }
 
     /** Maven's errors without general advice, with positions as {@code file:line}. */
@@ -236,9 +227,14 @@ public final class Maven {
         if (!matcher.matches()) {
             return line;
         }
-        var file = Path.of(matcher.group(1));
-        var shown = file.startsWith(root) ? root.relativize(file) : file;
-        var path = shown.toString().replace('\\', '/');
+        // No Path, because Maven writes /C:/... on Windows, which is none there.
+        var file = slashed(matcher.group(1));
+        var folder = slashed(root.toString()) + "/";
+        var path = file.startsWith(folder) ? file.substring(folder.length()) : file;
         return path + ":" + matcher.group(2) + ": " + matcher.group(3);
+    }
+
+    private static String slashed(String path) {
+        return path.replace('\\', '/').replaceFirst("^/(?=[A-Za-z]:/)", "");
     }
 }

@@ -133,20 +133,28 @@ public record ProtoProject(Path file, String doudouVersion) {
         return """
         package %s;
 
-        import %s;
-
-        /** Responds with examples until it is written. */
+        %s/** Responds with examples until it is written. */
         public final class %3$sImpl implements %3$s {
         }
         """
-                .formatted(names.packageName(), service, Names.simpleName(service));
+                .formatted(
+                        names.packageName(),
+                        isForeign(service, names) ? "import " + service + ";\n\n" : "",
+                        Names.simpleName(service));
+    }
+
+    /** An IDE warns of an import from the file's own package. */
+    private static boolean isForeign(String type, Names names) {
+        return !Names.packageOf(type).equals(names.packageName());
     }
 
     private String main(Names names, List<String> services) {
         var imports =
                 Stream.concat(
                                 Stream.of("io.doudou.app.Application"),
-                                services.stream().map(each -> each + "Routes"))
+                                services.stream()
+                                        .filter(each -> isForeign(each, names))
+                                        .map(each -> each + "Routes"))
                         .sorted()
                         .map("import %s;\n"::formatted)
                         .collect(Collectors.joining());

@@ -58,6 +58,24 @@ class PackedServiceTest {
     }
 
     @Test
+    void windowsHasAScriptThatUsesOnlyARuntimeOfWindows() throws Exception {
+        assertThat(new StartScript(service).writeForWindows())
+                .content()
+                .contains(
+                        "%JAVA_HOME%\\bin\\java",
+                        "\\app\\shop-service.jar\" shop.service.Main %*\r\n")
+                .doesNotContain("runtime");
+
+        Files.move(
+                service.runtime().resolve("bin/java"), service.runtime().resolve("bin/java.exe"));
+
+        assertThat(new StartScript(service).writeForWindows())
+                .content()
+                .contains("%here%\\runtime\\bin\\java");
+        assertThat(service.java()).startsWith(service.runtime().toString());
+    }
+
+    @Test
     void theCacheIsNotUsedAfterAJarWasReplaced() throws Exception {
         Files.createDirectories(service.cache());
         Files.createFile(service.cacheFile());

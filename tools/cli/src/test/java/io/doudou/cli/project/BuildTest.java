@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.doudou.release.CompiledDefaults;
+
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -105,6 +107,37 @@ class BuildTest {
 
             FileTree.write(type, "package shelf; public record Typo(String text) {}");
             assertThat(build.update().messages()).isEmpty();
+        }
+    }
+
+    @Test
+    void whatAnotherToolHasChangedInTheClassesIsBuiltAgain() throws IOException {
+        Files.writeString(folder.resolve("pom.xml"), "<project />");
+        FileTree.write(folder.resolve("src/main/java/Main.java"), "class Main { void main() {} }");
+        FileTree.write(folder.resolve("src/main/resources/db/migration/V3__gift.sql"), "");
+        var project = Project.at(folder);
+        var classes = folder.resolve("target/classes");
+        var defaults = classes.resolve(CompiledDefaults.PROGRAMS + "Main");
+        backdate();
+
+        try (var javac = new Javac()) {
+            var build = new Build(project, Map.of(), javac);
+            build.update();
+            var compiled = Files.readAllBytes(classes.resolve("Main.class"));
+
+            Files.writeString(classes.resolve("Main.class"), "with unresolved problems");
+            assertThat(Outputs.areDisturbed(project.modules().getFirst())).isTrue();
+            build.update();
+            assertThat(classes.resolve("Main.class")).hasBinaryContent(compiled);
+
+            Files.delete(defaults);
+            build.update();
+            assertThat(defaults).exists();
+
+            var renamed = Files.createFile(classes.resolve("db/migration/V2__gift.sql"));
+            build.update();
+            assertThat(renamed).doesNotExist();
+            assertThat(Build.isCurrent(project)).isTrue();
         }
     }
 

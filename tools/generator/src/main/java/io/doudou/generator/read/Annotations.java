@@ -147,7 +147,7 @@ public final class Annotations {
     }
 
     /** The annotations of a variable, method or type, including those in its type arguments. */
-    static List<AnnotationMirror> within(Element element) {
+    public static List<AnnotationMirror> within(Element element) {
         var all = new ArrayList<AnnotationMirror>(element.getAnnotationMirrors());
         if (element instanceof ExecutableElement method) {
             addWithin(method.getReturnType(), all);
@@ -181,6 +181,25 @@ public final class Annotations {
         var given = new TreeMap<String, String>();
         explicit(annotation).forEach((name, value) -> given.put(name, plain(value)));
         return given;
+    }
+
+    /** The name and the written attributes, in the same words for every compiler. */
+    public static String describe(AnnotationMirror annotation) {
+        var attributes = new TreeMap<String, String>();
+        explicit(annotation).forEach((name, value) -> attributes.put(name, describe(value)));
+        return name(annotation) + attributes;
+    }
+
+    private static String describe(AnnotationValue value) {
+        return switch (value.getValue()) {
+            case List<?> list ->
+                    list.stream()
+                            .map(each -> describe((AnnotationValue) each))
+                            .collect(Collectors.joining(", "));
+            case AnnotationMirror nested -> describe(nested);
+            case TypeMirror type -> Signatures.of(type);
+            case null, default -> plain(value);
+        };
     }
 
     /** A value without quotes; the elements of an array have commas between them. */

@@ -9,11 +9,11 @@ import org.jspecify.annotations.Nullable;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
-import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 
 /**
@@ -21,11 +21,11 @@ import javax.lang.model.util.Elements;
  * one, which dominates the time for large interfaces, so this class reads them all at once from the
  * syntax trees. Other compilers have no such trees.
  */
-public final class Comments {
+final class Comments {
 
     private final Elements elements;
     private final @Nullable DocTrees trees;
-    private final Map<Element, DocComment> known = new HashMap<>();
+    private final Map<Element, String> known = new HashMap<>();
     private final Set<Element> sources = new HashSet<>();
 
     private Comments(Elements elements, @Nullable DocTrees trees) {
@@ -34,7 +34,7 @@ public final class Comments {
     }
 
     /** The comments of one compilation. */
-    public static Comments of(ProcessingEnvironment environment) {
+    static Comments of(ProcessingEnvironment environment) {
         return new Comments(environment.getElementUtils(), trees(environment));
     }
 
@@ -50,39 +50,23 @@ public final class Comments {
         }
     }
 
-    /** The comment of an element; empty when it has none. */
-    DocComment find(Element element) {
-        var source = outermost(element);
-        if (trees != null && source != null && sources.add(source)) {
+    /** The comment of a type or member in a source; empty when it has none. */
+    String text(Element element) {
+        var source = Nesting.outermost(element);
+        if (trees != null && sources.add(source)) {
             var path = trees.getPath(source);
             if (path != null) {
                 readAll(trees, source, path);
             }
         }
-        return known.computeIfAbsent(
-                element,
-                each ->
-                        DocComment.parse(
-                                isRead(source) && trees != null
-                                        ? null
-                                        : elements.getDocComment(each)));
-    }
-
-    private boolean isRead(@Nullable Element source) {
-        return source != null && known.containsKey(source);
-    }
-
-    private static @Nullable TypeElement outermost(Element element) {
-        TypeElement outermost = null;
-        for (var each = element; each != null; each = each.getEnclosingElement()) {
-            outermost = each instanceof TypeElement type ? type : outermost;
-        }
-        return outermost;
+        return trees != null && known.containsKey(source)
+                ? known.getOrDefault(element, "")
+                : Objects.requireNonNullElse(elements.getDocComment(element), "");
     }
 
     /** Member trees are linked to their elements once the type's members have been requested. */
     private void readAll(DocTrees from, Element element, TreePath path) {
-        known.put(element, DocComment.parse(from.getDocComment(path)));
+        known.put(element, Objects.requireNonNullElse(from.getDocComment(path), ""));
         if (path.getLeaf() instanceof ClassTree type) {
             element.getEnclosedElements();
             for (var member : type.getMembers()) {

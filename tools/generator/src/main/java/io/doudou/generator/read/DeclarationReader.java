@@ -140,13 +140,12 @@ final class DeclarationReader {
         var constants =
                 element.getEnclosedElements().stream()
                         .filter(each -> each.getKind() == kind)
-                        .map(this::constant)
                         .toList();
         return new Declaration.EnumType(
                 name,
                 JavaNames.of(element),
                 doc(element),
-                constants,
+                EclipseElements.inOrder(constants).stream().map(this::constant).toList(),
                 unknown(element, site),
                 isOpen(element, site),
                 isOpenEnum(element));

@@ -46,8 +46,9 @@ public final class ImplementationReader extends ModelReader {
     private final TypeElement implementation;
     private final List<TypeElement> contracts;
 
-    public ImplementationReader(Elements elements, Options options, TypeElement type) {
-        super(elements, options, Comments.of(elements));
+    public ImplementationReader(
+            Elements elements, Options options, SourceFiles sources, TypeElement type) {
+        super(elements, options, sources);
         this.implementation = type;
         // An abstract class is audited with its subclasses, which decide whether it is a bean.
         this.contracts =
@@ -64,7 +65,10 @@ public final class ImplementationReader extends ModelReader {
                                 .anyMatch(each -> Annotations.has(each, TopicsReader.TOPIC)));
     }
 
-    /** A class file lacks {@code @Service}, but has the generated routes beside it. */
+    /**
+     * A class file of 0.4 or earlier lacks {@code @Service}, but has the generated routes beside
+     * it.
+     */
     private boolean hasRoutes(TypeElement type) {
         var routes = reading.elements().getTypeElement(type.getQualifiedName() + "Routes");
         return routes != null

@@ -210,7 +210,7 @@ final class MethodReader {
     }
 
     private void checkParameterNames(ExecutableElement method, Site here) {
-        var names = method.getParameters().stream().map(each -> each.getSimpleName().toString());
+        var names = context.sources().parameterNames(method).stream();
         if (!here.isInSource() && names.anyMatch(SYNTHETIC_NAME.asMatchPredicate())) {
             var reason = "its class file has no parameter names";
             context.reportError(here, reason + ": compile it with -parameters");

@@ -21,8 +21,8 @@ public abstract sealed class ModelReader
     final DeclarationReader declarations;
     final PrecompiledReader precompiled;
 
-    ModelReader(Elements elements, Options options, Comments comments) {
-        this(ReaderContext.of(elements, options, comments));
+    ModelReader(Elements elements, Options options, SourceFiles sources) {
+        this(ReaderContext.of(elements, options, sources));
     }
 
     ModelReader(ReaderContext reading) {

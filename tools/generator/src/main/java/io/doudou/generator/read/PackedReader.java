@@ -20,8 +20,8 @@ public final class PackedReader extends ModelReader {
 
     public static final String PACKED = "io.doudou.wellknown.Packed";
 
-    public PackedReader(Elements elements, Options options, Comments comments) {
-        super(elements, options, comments);
+    public PackedReader(Elements elements, Options options, SourceFiles sources) {
+        super(elements, options, sources);
     }
 
     public static boolean appliesTo(TypeElement type) {

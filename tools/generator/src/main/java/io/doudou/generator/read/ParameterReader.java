@@ -40,12 +40,14 @@ final class ParameterReader {
     private static final Pattern VARIABLE = Pattern.compile("\\{([^{}/]*)}");
 
     private final AnnotationLedger ledger;
+    private final SourceFiles sources;
     private final DeclarationReader declarations;
     private final QueryRecord queryRecord;
     private final HintReader hints;
 
     ParameterReader(ReaderContext context, DeclarationReader declarations) {
         this.ledger = context.ledger();
+        this.sources = context.sources();
         this.declarations = declarations;
         this.hints = new HintReader(context, declarations);
         this.queryRecord = new QueryRecord(declarations, context.problems());
@@ -59,10 +61,11 @@ final class ParameterReader {
                         .results()
                         .map(each -> each.group(1))
                         .collect(Collectors.toSet());
-        var drafts =
-                method.getParameters().stream()
-                        .map(each -> draft(each, verb, variables, site.part(each)))
-                        .toList();
+        var names = sources.parameterNames(method);
+        var drafts = new ArrayList<Draft>();
+        for (var each : method.getParameters()) {
+            drafts.add(draft(each, names.get(drafts.size()), verb, variables, site.part(each)));
+        }
         boolean hasBody =
                 drafts.stream()
                         .anyMatch(
@@ -72,11 +75,11 @@ final class ParameterReader {
         return drafts.stream().map(draft -> parameter(draft, hasBody, doc)).toList();
     }
 
-    private Draft draft(VariableElement element, Verb verb, Set<String> variables, Site site) {
+    private Draft draft(
+            VariableElement element, String name, Verb verb, Set<String> variables, Site site) {
         var mirrors = Annotations.ofUse(element, element.asType());
         var use = declarations.types().read(element.asType(), mirrors, site);
         ledger.applyConstraints(element, Annotations.within(element));
-        var name = element.getSimpleName().toString();
         var read = hints(element, mirrors, use, site);
         var hinted = Annotations.text(element, SEPARATOR).map(read::separatedBy).orElse(read);
         var content = Annotations.find(element, MethodReader.CONTENT);

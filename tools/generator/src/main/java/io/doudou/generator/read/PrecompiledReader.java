@@ -30,7 +30,7 @@ final class PrecompiledReader {
     }
 
     void addMethod(ExecutableElement method, TypeElement owner, TypeElement service) {
-        var parameters = names(method.getParameters());
+        var parameters = context.sources().parameterNames(method);
         if (parameters.size() > 1 && !owner.equals(service) && !context.sources().contain(owner)) {
             methods.add(new Precompiled.Inherited(method.getSimpleName().toString(), parameters));
         }

@@ -14,28 +14,21 @@ import javax.lang.model.util.Elements;
  *
  * @param elements of this compilation
  * @param problems everything that was found so far
- * @param comments of this compilation
  */
 record ReaderContext(
         Elements elements,
         Options options,
         AnnotationLedger ledger,
         SourceFiles sources,
-        Problems problems,
-        Comments comments) {
+        Problems problems) {
 
-    static ReaderContext of(Elements elements, Options options, Comments comments) {
+    static ReaderContext of(Elements elements, Options options, SourceFiles sources) {
         return new ReaderContext(
-                elements,
-                options,
-                new AnnotationLedger(),
-                new SourceFiles(elements),
-                new Problems(),
-                comments);
+                elements, options, new AnnotationLedger(), sources, new Problems());
     }
 
     DocComment comment(Element element) {
-        return comments.find(element);
+        return sources.comment(element);
     }
 
     void reportError(Site site, String message) {

@@ -2,6 +2,7 @@ package io.doudou.generator.read;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
@@ -53,14 +54,38 @@ final class RecordMembers {
                                                             InvariantReader.property(
                                                                     (ExecutableElement) part)))
                             : Optional.empty();
-            // In the Eclipse compiler, the parameters of a compact constructor have no owner.
-            case PARAMETER ->
-                    part.getEnclosingElement() instanceof ExecutableElement owner
-                                    && owner.getKind() == ElementKind.METHOD
-                            ? Optional.empty()
-                            : named(record, name);
+            case PARAMETER -> ofParameter(record, part);
             default -> Optional.empty();
         };
+    }
+
+    private static Optional<Element> ofParameter(TypeElement record, Element parameter) {
+        // In the Eclipse compiler, the parameters of a compact constructor have no owner.
+        if (parameter.getEnclosingElement() instanceof ExecutableElement owner
+                && owner.getKind() == ElementKind.METHOD) {
+            return replacedBy(record, owner);
+        }
+        var name = parameter.getSimpleName().toString();
+        return named(record, name).or(() -> numbered(record, name));
+    }
+
+    /** Lombok's {@code @With} copies a component's type to a method such as {@code withTags}. */
+    private static Optional<Element> replacedBy(TypeElement record, ExecutableElement method) {
+        var name = method.getSimpleName().toString();
+        return record.getRecordComponents().stream()
+                .filter(each -> name.equalsIgnoreCase("with" + each.getSimpleName()))
+                .filter(_ -> method.getParameters().size() == 1)
+                .map(Element.class::cast)
+                .findFirst();
+    }
+
+    /** A class file may lack the names of a constructor's parameters. */
+    private static Optional<Element> numbered(TypeElement record, String name) {
+        var components = record.getRecordComponents();
+        return IntStream.range(0, components.size())
+                .filter(index -> name.equals("arg" + index))
+                .<Element>mapToObj(components::get)
+                .findFirst();
     }
 
     private static Optional<Element> named(TypeElement record, String name) {

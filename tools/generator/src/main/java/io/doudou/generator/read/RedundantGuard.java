@@ -30,8 +30,7 @@ final class RedundantGuard {
         // In a context of its own, reading neither applies a rule nor reports it again.
         this.rules =
                 new AccessRuleReader(
-                        ReaderContext.of(
-                                context.elements(), context.options(), context.comments()));
+                        ReaderContext.of(context.elements(), context.options(), context.sources()));
     }
 
     /** Whether the guard of a type or method admits all callers that the service admits. */

@@ -35,11 +35,11 @@ public final class ServiceReader extends ModelReader {
     private Exposure exposure = Exposure.WITHOUT_CALLERS;
 
     public ServiceReader(Elements elements, Options options) {
-        this(elements, options, Comments.of(elements));
+        this(elements, options, SourceFiles.of(elements));
     }
 
-    public ServiceReader(Elements elements, Options options, Comments comments) {
-        super(elements, options, comments);
+    public ServiceReader(Elements elements, Options options, SourceFiles sources) {
+        super(elements, options, sources);
         this.methods = new MethodReader(reading, declarations);
     }
 

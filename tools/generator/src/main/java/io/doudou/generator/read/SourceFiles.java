@@ -1,8 +1,13 @@
 package io.doudou.generator.read;
 
+import java.io.IOException;
 import java.nio.file.FileSystemNotFoundException;
+import java.util.List;
+import java.util.Set;
 
+import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.util.Elements;
 import javax.tools.JavaFileObject;
@@ -14,19 +19,61 @@ import javax.tools.JavaFileObject;
 public final class SourceFiles {
 
     private final Elements elements;
+    private final Set<String> roots;
+    private final Comments comments;
+    private final SavedComments saved;
 
-    public SourceFiles(Elements elements) {
+    private SourceFiles(
+            Elements elements, Set<String> roots, Comments comments, SavedComments saved) {
         this.elements = elements;
+        this.roots = roots;
+        this.comments = comments;
+        this.saved = saved;
+    }
+
+    /**
+     * The sources of one round, because the compiler creates members anew in each.
+     *
+     * @param roots the names of the top-level types that the compiler was given
+     */
+    public static SourceFiles of(ProcessingEnvironment environment, Set<String> roots) {
+        return new SourceFiles(
+                environment.getElementUtils(),
+                Set.copyOf(roots),
+                Comments.of(environment),
+                SavedComments.of(environment.getFiler()));
+    }
+
+    /** The sources of a finished analysis by javac. */
+    static SourceFiles of(Elements elements) {
+        return new SourceFiles(elements, Set.of(), Comments.of(elements), SavedComments.none());
     }
 
     public boolean contain(TypeElement type) {
         try {
             var file = elements.getFileObjectOf(type);
             return file != null && file.getKind() == JavaFileObject.Kind.SOURCE;
-        } catch (FileSystemNotFoundException inArchive) {
-            // The Eclipse compiler throws this for a type from a jar without sources.
-            return false;
+        } catch (FileSystemNotFoundException | UnsupportedOperationException inEclipse) {
+            // Its compiler throws these for a type from a jar, and for any type inside the IDE.
+            return roots.contains(Nesting.outermost(type).getQualifiedName().toString());
         }
+    }
+
+    /** Keeps the comments of a source for later builds, which may see only its class files. */
+    public void saveComments(TypeElement topLevel) throws IOException {
+        saved.write(topLevel, comments::text);
+    }
+
+    /** The comment of a type or member; empty when it has none. */
+    DocComment comment(Element element) {
+        var type = Nesting.outermost(element);
+        return DocComment.parse(contain(type) ? comments.text(element) : saved.text(element));
+    }
+
+    /** Eclipse loses the names in the class file of a method that has an annotation. */
+    List<String> parameterNames(ExecutableElement method) {
+        var own = method.getParameters().stream().map(it -> it.getSimpleName().toString()).toList();
+        return contain(Nesting.outermost(method)) ? own : saved.parameterNames(method).orElse(own);
     }
 
     /**

@@ -66,11 +66,11 @@ public final class TableReader extends ModelReader {
     private ColumnOverrides overrides = ColumnOverrides.NONE;
 
     public TableReader(Elements elements, Options options) {
-        this(elements, options, Comments.of(elements));
+        this(elements, options, SourceFiles.of(elements));
     }
 
-    public TableReader(Elements elements, Options options, Comments comments) {
-        this(ReaderContext.of(elements, options, comments));
+    public TableReader(Elements elements, Options options, SourceFiles sources) {
+        this(ReaderContext.of(elements, options, sources));
     }
 
     private TableReader(ReaderContext reading) {

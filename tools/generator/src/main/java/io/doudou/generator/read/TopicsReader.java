@@ -35,11 +35,11 @@ public final class TopicsReader extends ModelReader {
                     + " event)";
 
     public TopicsReader(Elements elements, Options options) {
-        this(elements, options, Comments.of(elements));
+        this(elements, options, SourceFiles.of(elements));
     }
 
-    public TopicsReader(Elements elements, Options options, Comments comments) {
-        super(elements, options, comments);
+    public TopicsReader(Elements elements, Options options, SourceFiles sources) {
+        super(elements, options, sources);
     }
 
     /** Reads the interface. The result is valid only if {@link #problems} is empty. */
@@ -172,6 +172,7 @@ public final class TopicsReader extends ModelReader {
         if (!reading.problems().isUnresolved() && (!isEvent || use.nullable())) {
             reading.reportError(at, SIGNATURE_MESSAGE);
         }
-        return Parameter.body(event.getSimpleName().toString(), use, at.origin());
+        return Parameter.body(
+                reading.sources().parameterNames(method).getFirst(), use, at.origin());
     }
 }

@@ -77,6 +77,7 @@ final class CodecsWriter {
             Map<String, List<MethodSpec>> methods) {
         var piece =
                 TypeSpec.classBuilder(names.pieces().piece(index))
+                        .addAnnotation(ModuleClasses.GENERATED)
                         .addModifiers(Modifier.STATIC, Modifier.FINAL);
         for (var some : fields) {
             piece.addFields(membersOfPiece(index, some));

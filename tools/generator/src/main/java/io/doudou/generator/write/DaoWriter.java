@@ -363,6 +363,7 @@ final class DaoWriter {
         var constructor = MethodSpec.constructorBuilder();
         key.forEach(column -> constructor.addParameter(types.of(column.use()), column.component()));
         return TypeSpec.recordBuilder("Key")
+                .addAnnotation(ModuleClasses.GENERATED)
                 .addModifiers(Modifier.PUBLIC)
                 .addJavadoc("The composite primary key of {@code $L}.\n", table.name())
                 .recordConstructor(constructor.build())

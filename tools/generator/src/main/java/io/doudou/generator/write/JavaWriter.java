@@ -161,6 +161,7 @@ public final class JavaWriter {
                             .addMember("value", "$S", WRITER)
                             .build());
         }
+        builder.addAnnotation(ModuleClasses.GENERATED);
         if (allowsDeprecated) {
             builder.addAnnotation(ALLOW_DEPRECATED);
         }

@@ -104,6 +104,7 @@ final class LibraryLinks {
                         JavaTypes.className(source),
                         MethodHandles.class);
         return TypeSpec.classBuilder(self)
+                .addAnnotation(ModuleClasses.GENERATED)
                 .addModifiers(Modifier.STATIC, Modifier.FINAL)
                 .addJavadoc("The order of values that this code expects in types of other jars.\n")
                 .addField(Constants.field(ModuleClasses.LIBRARY_LINKER, "LINKER", linker))

@@ -17,6 +17,9 @@ final class ModuleClasses {
     private static final String DATA_PACKAGE = "io.doudou.data";
     private static final String HTTP_PACKAGE = "io.doudou.http";
 
+    /** Nested classes need it too, because coverage tools look at each class file. */
+    static final ClassName GENERATED = ClassName.get("io.doudou.api", "Generated");
+
     static final ClassName BROKER = ClassName.get(BROKER_PACKAGE, "Broker");
     static final ClassName LISTENERS = ClassName.get(BROKER_PACKAGE, "Listeners");
     static final ClassName PUBLISHER = ClassName.get(BROKER_PACKAGE, "Publisher");

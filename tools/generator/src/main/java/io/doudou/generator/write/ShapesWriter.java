@@ -70,6 +70,7 @@ final class ShapesWriter {
                                 ModuleClasses.SERVICE_SHAPES.nestedClass("Builder"), "shapes");
         statements.forEach(each -> code.addStatement("$L", each));
         return TypeSpec.classBuilder(name)
+                .addAnnotation(ModuleClasses.GENERATED)
                 .addModifiers(Modifier.PRIVATE, Modifier.STATIC, Modifier.FINAL)
                 .addMethod(code.build())
                 .build();

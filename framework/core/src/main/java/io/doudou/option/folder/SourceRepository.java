@@ -1,4 +1,4 @@
-package io.doudou.option;
+package io.doudou.option.folder;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
  *
  * @param folders from the working folder up to the root; only the former outside of a repository
  */
-record SourceRepository(List<Path> folders) {
+public record SourceRepository(List<Path> folders) {
 
     private static final List<String> BUILD_FILES =
             List.of(
@@ -25,13 +25,15 @@ record SourceRepository(List<Path> folders) {
                     "settings.gradle",
                     "settings.gradle.kts");
 
+    private static final int BUILD_FILE_BYTES_MAX = 1 << 20;
+
     /** A packed program in one of these must run as it would anywhere else. */
     private static final Set<String> OUTPUT_FOLDERS = Set.of("target", "build");
 
     /**
      * The root is the nearest folder with {@code .git}, or else the outermost with a build file.
      */
-    static SourceRepository around(Path folder) {
+    public static SourceRepository around(Path folder) {
         var folders = new ArrayList<>(List.of(folder));
         int built = 1;
         var at = folder;
@@ -56,21 +58,29 @@ record SourceRepository(List<Path> folders) {
                 && (parent == null || isHome(parent) || !Files.exists(parent.resolve(".git")));
     }
 
-    static boolean isHome(Path folder) {
+    public static boolean isHome(Path folder) {
         return folder.toString().equals(System.getProperty("user.home"));
     }
 
+    /** Whether the project has the rule {@code StricterRule.SHARED_SETTINGS}. */
+    public boolean sharesSettings() {
+        return hasDefaults(0, 3);
+    }
+
     /**
-     * Whether the nearest {@code doudou.defaults} has {@code StricterRule.SHARED_SETTINGS}, whose
-     * package depends on this one.
+     * Whether the nearest {@code doudou.defaults} names this release or a later one. The package of
+     * the rules depends on that of the settings, so it cannot be asked.
      */
-    boolean sharesSettings() {
-        var property = Pattern.compile("doudou\\.defaults[>=]\\s*(\\d+\\.\\d+)");
+    boolean hasDefaults(int major, int minor) {
+        var property = Pattern.compile("doudou\\.defaults[>=]\\s*(\\d{1,9})\\.(\\d{1,9})");
         for (var folder : folders) {
             for (var file : buildFiles(folder)) {
                 var defaults = property.matcher(withoutComments(file));
                 if (defaults.find()) {
-                    return !defaults.group(1).matches("0\\.[012]");
+                    int found = Integer.parseInt(defaults.group(1));
+                    return found == major
+                            ? Integer.parseInt(defaults.group(2)) >= minor
+                            : found > major;
                 }
             }
         }
@@ -88,9 +98,9 @@ record SourceRepository(List<Path> folders) {
     }
 
     /** Only ASCII matters, so this reading suits every usual encoding, also UTF-16. */
-    private static String withoutComments(Path file) {
+    static String withoutComments(Path file) {
         try (var in = Files.newInputStream(file)) {
-            return new String(in.readNBytes(EnvFile.FILE_BYTES_MAX), StandardCharsets.ISO_8859_1)
+            return new String(in.readNBytes(BUILD_FILE_BYTES_MAX), StandardCharsets.ISO_8859_1)
                     .replace("\0", "")
                     .replaceAll(
                             file.endsWith("pom.xml")
