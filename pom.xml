@@ -71,6 +71,7 @@
     <module>tools/protoc</module>
     <module>tools/openapi</module>
     <module>tools/image</module>
+    <module>tools/postgres</module>
     <module>tools/cli</module>
 
     <module>release/bom</module>
@@ -336,6 +337,11 @@
       <dependency>
         <groupId>io.doudou</groupId>
         <artifactId>doudou-protoc</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.doudou</groupId>
+        <artifactId>doudou-postgres</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

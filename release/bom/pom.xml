@@ -202,6 +202,11 @@
       </dependency>
       <dependency>
         <groupId>io.doudou</groupId>
+        <artifactId>doudou-postgres</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.doudou</groupId>
         <artifactId>doudou-management</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -39,6 +39,21 @@
       <groupId>io.doudou</groupId>
       <artifactId>doudou-openapi</artifactId>
     </dependency>
+    <!-- Maven gets the server and its driver when a project first needs them. -->
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-postgres</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.zonky.test.postgres</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.postgresql</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- For the seed node; a service that svc run -w starts brings its own http. -->
     <dependency>
       <groupId>io.doudou</groupId>
@@ -167,6 +182,24 @@
             </manifest>
           </archive>
         </configuration>
+        <executions>
+          <!-- The tests of the installed release deploy to the same cluster. -->
+          <execution>
+            <id>fixtures</id>
+            <phase>process-test-classes</phase>
+            <goals>
+              <goal>test-jar</goal>
+            </goals>
+            <configuration>
+              <includes>
+                <include>io/doudou/cli/kube/ClusterApi.class</include>
+                <include>io/doudou/cli/kube/ControlPlane.class</include>
+                <include>io/doudou/cli/kube/Kubelet.class</include>
+              </includes>
+              <archive combine.self="override" />
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <artifactId>maven-dependency-plugin</artifactId>

@@ -100,6 +100,13 @@ module io.doudou.core {
             io.doudou.data,
             io.doudou.gomicro,
             io.doudou.http.server;
+    exports io.doudou.system to
+            io.doudou.app,
+            io.doudou.data,
+            io.doudou.gateway,
+            io.doudou.http.server,
+            io.doudou.postgres,
+            io.doudou.security;
     exports io.doudou.task;
     exports io.doudou.time;
     exports io.doudou.time.pace to

@@ -7,12 +7,17 @@ import io.doudou.http.Access;
 import io.doudou.http.AccessOptions;
 import io.doudou.http.Authenticator;
 import io.doudou.http.Route;
+import io.doudou.http.Routes;
 import io.doudou.http.dispatch.Admission;
+import io.doudou.http.dispatch.ServiceCallers;
 import io.doudou.option.Option;
+import io.doudou.system.ServiceIdentities;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Applies the logins, the default access rule and the rate limits of a program to its server. */
 final class AccessControl implements Feature {
@@ -23,6 +28,7 @@ final class AccessControl implements Feature {
     private final Launch launch;
     private final LoginMark mark;
 
+    private Optional<ServiceIdentities> identities = Optional.empty();
     private volatile Admission admission = Admission.open();
 
     /**
@@ -41,6 +47,11 @@ final class AccessControl implements Feature {
         authenticators.add(authenticator);
     }
 
+    void use(ServiceIdentities own) {
+        credentials.use(own);
+        identities = Optional.of(own);
+    }
+
     @Override
     public void configure(ServerPlan plan) {
         var settings = plan.settings();
@@ -55,6 +66,18 @@ final class AccessControl implements Feature {
             credentials.checkLists(plan.services());
         }
         admission = Admission.of(authenticators, settings, plan.network().ticker());
+        if (identities.isPresent()) {
+            var names =
+                    Stream.concat(
+                            plan.services().stream(),
+                            Announcement.named(plan.services(), settings).stream());
+            admission =
+                    admission.with(
+                            new ServiceCallers(
+                                    identities.get(),
+                                    names.map(Routes::service)
+                                            .collect(Collectors.toUnmodifiableSet())));
+        }
         plan.admit(
                 admission,
                 authenticators.isEmpty() ? List.of() : DescribedLogin.schemes(authenticators));
@@ -80,7 +103,7 @@ final class AccessControl implements Feature {
 
     @Override
     public void report(ServerPlan plan) {
-        if (authenticators.isEmpty()) {
+        if (authenticators.isEmpty() && identities.isEmpty()) {
             var routes = new ArrayList<Route>();
             for (var service : plan.services()) {
                 routes.addAll(service.list());

@@ -9,6 +9,7 @@ import io.doudou.broker.Listeners;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.Terms;
+import io.doudou.call.Caller;
 import io.doudou.health.Check;
 import io.doudou.health.Resource;
 import io.doudou.http.Authenticator;
@@ -30,15 +31,18 @@ import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.release.ProjectDefaults;
 import io.doudou.selector.Selection;
+import io.doudou.system.ServiceIdentities;
 import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.UncheckedIOException;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /**
@@ -81,7 +85,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     // it.
     private volatile Settings settings;
     private volatile @Nullable ServerPlan started;
-    private volatile List<Application> neighbours = List.of();
+    private volatile @Nullable Neighbourhood neighbourhood;
     private boolean isBrokerRequested;
 
     private Application(
@@ -242,6 +246,12 @@ public final class Application implements AutoCloseable, ServiceClients {
         return settings;
     }
 
+    /** The time by which jobs and tasks become due. A {@link TestSystem} can advance it. */
+    public InstantSource clock() {
+        var others = neighbourhood;
+        return (others == null ? ticker : others.clock())::now;
+    }
+
     /** Adds the routes of a service. Call before {@link #start} or {@link #run}. */
     public Application serve(Routes routes) {
         checkNotStarted();
@@ -399,7 +409,11 @@ public final class Application implements AutoCloseable, ServiceClients {
      */
     private void adapt(Resource resource) {
         if (resource instanceof LeaseStore store) {
-            jobs.all().use(store);
+            jobs.use(store);
+        }
+        if (resource instanceof ServiceIdentities identities) {
+            addCredentialsFilter();
+            access.use(identities);
         }
         if (resource instanceof Feature feature) {
             settings = feature.withDefaults(settings);
@@ -415,7 +429,7 @@ public final class Application implements AutoCloseable, ServiceClients {
      */
     public Application job(Job job) {
         checkNotStarted();
-        jobs.all().add(observers.recorded(job));
+        jobs.add(observers.recorded(job));
         return this;
     }
 
@@ -470,6 +484,10 @@ public final class Application implements AutoCloseable, ServiceClients {
         credentials.noteClient(name);
         observers.noteClient(name);
         warmUp.noteClient();
+        var others = neighbourhood;
+        if (others != null) {
+            others.noteClient(this);
+        }
         return TypedClient.of(
                 name,
                 server -> server.isEmpty() ? client.get() : clientOf(name + "-" + server),
@@ -492,18 +510,48 @@ public final class Application implements AutoCloseable, ServiceClients {
     }
 
     private Client clientElsewhere(String name) {
-        for (var each : neighbours) {
-            if (each.server.client(name) != null
-                    && Clients.fixedAddresses(name, settings).isEmpty()) {
-                return each.clientOf(name);
+        var others = neighbourhood;
+        if (others != null && Clients.fixedAddresses(name, settings).isEmpty()) {
+            for (var each : others.applications()) {
+                if (each.server.client(name) != null) {
+                    return new NeighbourClient(
+                            name,
+                            each.clientOf(name),
+                            credentials,
+                            connections.clients().filters(),
+                            others.isAsProduction());
+                }
             }
         }
         return connections.clients().client(name);
     }
 
-    /** Calls the services of these applications like its own. The list may still grow. */
-    void callInProcess(List<Application> others) {
-        neighbours = others;
+    /** Makes it a part of a test, before it gets jobs or clients. */
+    void join(Neighbourhood others) {
+        neighbourhood = others;
+        jobs.follow(others.clock());
+    }
+
+    /** Returns a client whose callers count as having a token, as those of a test do. */
+    ServiceClient clientOfTest(String name) {
+        return TypedClient.of(
+                name,
+                part ->
+                        (request, limit, shape) -> {
+                            var caller = Caller.current();
+                            var target = clientOf(part.isEmpty() ? name : name + "-" + part);
+                            return caller.isKnown() && caller.authorization().isEmpty()
+                                    ? caller.withAuthorization(NeighbourClient.TEST_TOKEN)
+                                            .call(() -> target.send(request, limit, shape))
+                                    : target.send(request, limit, shape);
+                        },
+                settings,
+                ticker);
+    }
+
+    /** Changes the settings for the parts that have not read them yet. */
+    void changeSettings(UnaryOperator<Settings> change) {
+        settings = change.apply(settings);
     }
 
     /**

@@ -12,6 +12,7 @@ import io.doudou.http.text.ServiceList;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
+import io.doudou.system.ServiceIdentities;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,6 +46,7 @@ final class CallCredentials implements CallFilter {
 
     // Written before the application starts.
     private volatile @Nullable ProgramCredentials program;
+    private volatile @Nullable ServiceIdentities identities;
     private volatile boolean hasLogin;
     private volatile boolean isChecked;
     private volatile boolean hasCallers;
@@ -75,7 +77,7 @@ final class CallCredentials implements CallFilter {
 
     /** Whether calls need this filter. */
     boolean setsHeaders() {
-        return hasLogin || program != null;
+        return hasLogin || program != null || identities != null;
     }
 
     /** Notes that the application serves or forwards requests. */
@@ -97,12 +99,20 @@ final class CallCredentials implements CallFilter {
         program = credentials;
     }
 
+    void use(ServiceIdentities own) {
+        identities = own;
+    }
+
+    boolean hasLogin() {
+        return hasLogin;
+    }
+
     /**
      * The caller of a call that is made now. Start-up code has the program's credentials, if any.
      */
     Caller caller() {
         var scope = CallScope.current();
-        var hasCredential = program != null || hasCertificate;
+        var hasCredential = program != null || hasCertificate || identities != null;
         return hasCredential && !scope.hasCaller() && Thread.currentThread().equals(startThread)
                 ? Caller.PROGRAM
                 : scope.caller();
@@ -149,6 +159,9 @@ final class CallCredentials implements CallFilter {
     public void around(Attempt attempt, Runnable next) {
         var caller = caller();
         var service = attempt.service();
+        if (actsAsProgram(caller, service)) {
+            identify(attempt);
+        }
         switch (credential(caller, service)) {
             case OF_SERVICE -> withServiceLogin(attempt, next);
             case OF_CALLER -> {
@@ -185,6 +198,16 @@ final class CallCredentials implements CallFilter {
                 || (caller.authorization().isEmpty() && fallback.has(service));
     }
 
+    /** Adds the program's identity, unless the service may belong to a third party. */
+    void identify(Attempt attempt) {
+        var own = identities;
+        var service = attempt.service();
+        if (own != null && (!hasAddress(service) || AccessOptions.forwardsTo(service, settings))) {
+            own.tokenFor(service)
+                    .ifPresent(token -> attempt.header(ServiceIdentities.HEADER, token));
+        }
+    }
+
     /** Makes an attempt with the login of its service, or else the program's token. */
     void asProgram(Attempt attempt, Runnable next) {
         withServiceLogin(attempt, () -> withToken(attempt, next));
@@ -210,7 +233,7 @@ final class CallCredentials implements CallFilter {
         return Clients.fixedAddresses(service, settings).isPresent();
     }
 
-    private void withServiceLogin(Attempt attempt, Runnable next) {
+    void withServiceLogin(Attempt attempt, Runnable next) {
         var credentials = program;
         if (credentials == null) {
             next.run();
@@ -247,9 +270,10 @@ final class CallCredentials implements CallFilter {
             LOG.log(
                     Level.WARNING,
                     "{0} of {1} requires a login, but an event receiver, job or task has no token"
-                            + " of a caller, and this program has no login of its own there; set"
-                            + " {2}=header X-API-Key KEY here and GDD_LOGIN_API_KEYS=NAME:KEY in"
-                            + " {1}, or get a token from your issuer with GDD_LOGIN_CLIENT_ID",
+                        + " of a caller, and this program has no login of its own there; in a"
+                        + " system, admit it with @RolesAllowed(\"service:NAME\"); otherwise set"
+                        + " {2}=header X-API-Key KEY here and GDD_LOGIN_API_KEYS=NAME:KEY in {1},"
+                        + " or get a token from your issuer with GDD_LOGIN_CLIENT_ID",
                     attempt.method(),
                     attempt.service(),
                     setting);

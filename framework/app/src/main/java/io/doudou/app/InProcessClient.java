@@ -69,6 +69,7 @@ record InProcessClient(
             Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {
         var attempt = new Attempt(service, new Node(service, label(), Map.of()), 1, request);
         var responses = new ArrayList<NodeResponse>(1);
+        credentials.identify(attempt);
         credentials.asProgram(
                 attempt,
                 () -> {

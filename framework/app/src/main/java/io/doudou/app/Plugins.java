@@ -24,6 +24,7 @@ import io.doudou.plugin.RegistryPlugin;
 import io.doudou.plugin.TransportPlugin;
 import io.doudou.registry.Registry;
 import io.doudou.release.ProjectDefaults;
+import io.doudou.system.SystemOptions;
 
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -145,6 +146,7 @@ record Plugins(
         all.addAll(RetiredOptions.ALL);
         all.add(Engine.LOOPS);
         all.addAll(ApplicationOptions.ALL);
+        all.addAll(SystemOptions.ALL);
         all.addAll(HttpOptions.ALL);
         all.addAll(ClientOptions.ALL);
         all.addAll(PluginOptions.ALL);

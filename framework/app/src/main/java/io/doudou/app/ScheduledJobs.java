@@ -4,7 +4,11 @@ import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
 import io.doudou.figure.Metric;
 import io.doudou.health.warm.Training;
+import io.doudou.job.Job;
+import io.doudou.job.lease.Lease;
+import io.doudou.job.lease.LeaseStore;
 import io.doudou.jobs.Jobs;
+import io.doudou.system.AdvancingClock;
 import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
 
@@ -24,14 +28,45 @@ final class ScheduledJobs implements Feature {
     // Null in a program without jobs and leases, which loads none of their classes.
     private volatile @Nullable Jobs jobs;
     private long endNanos;
+    private @Nullable AdvancingClock clockOfTest;
 
     ScheduledJobs(Registration registration, RandomGenerator random) {
         this.registration = registration;
         this.random = random;
     }
 
-    /** The jobs, to add to before the start. */
-    Jobs all() {
+    /** Lets the jobs that have no clock of their own follow this one. */
+    void follow(AdvancingClock clock) {
+        clockOfTest = clock;
+    }
+
+    void add(Job job) {
+        all().add(
+                        clockOfTest != null && job.clock().equals(ticker)
+                                ? job.by(clockOfTest.forJob(job.name()))
+                                : job);
+    }
+
+    void use(LeaseStore store) {
+        all().use(clockOfTest == null ? store : new AdvancedLeases(store, clockOfTest));
+    }
+
+    /** Leases are timed by the clock of their database. */
+    private record AdvancedLeases(LeaseStore store, AdvancingClock clock) implements LeaseStore {
+
+        @Override
+        public Reading read(String name) {
+            var reading = store.read(name);
+            return new Reading(reading.lease(), reading.now().plus(clock.skipped()));
+        }
+
+        @Override
+        public boolean replace(String name, Lease expected, Lease next) {
+            return store.replace(name, expected, next);
+        }
+    }
+
+    private Jobs all() {
         if (jobs == null) {
             jobs = new Jobs(ticker, random);
         }

@@ -76,7 +76,22 @@ final class Subscriptions implements Feature {
         }
         if (!isEmpty() && connections.chosenBroker().onPort().isPresent()) {
             plan.receiveEvents();
+            planned.forEach(this::refuseHistory);
         }
+    }
+
+    /** The broker in memory has no earlier events either, but nor has its program. */
+    private void refuseHistory(Listeners.Listener listener) {
+        if (listener.terms().start().isEmpty()) {
+            return;
+        }
+        var problem =
+                "the subscription of %s has from() or fromBeginning(), but the broker http keeps no earlier events; remove it, or choose a broker that does, such as redis or kafka"
+                        .formatted(listener.topic());
+        if (StricterRule.HISTORY_OVER_HTTP.binds(settings)) {
+            throw new IllegalArgumentException(problem);
+        }
+        LOG.log(Level.WARNING, "{0}", problem);
     }
 
     /**

@@ -8,18 +8,26 @@ import io.doudou.http.ServiceClient;
 import io.doudou.http.ServiceClients;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
+import io.doudou.registry.Registry;
+import io.doudou.system.TestDatabases;
+import io.doudou.time.Ticker;
+import io.doudou.transport.Transport;
 
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Random;
+import java.util.ServiceLoader;
 import java.util.UUID;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
  * Runs several services in one test, without a port. Each has its own application, and an empty
- * database with the migrations of the module that opens it. They call each other as within one
- * application, so the caller is passed on without a token, and they share a broker in memory.
+ * database with the migrations of the module that opens it. They have the logins, identities and
+ * queues of production, and share a broker in memory and a clock that the test can {@linkplain
+ * #advance advance}. The test's own caller needs no token.
  *
  * <pre>{@code
  * try (var shop = TestSystem.of(Catalog::open, Orders::open)) {
@@ -39,13 +47,22 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
 
     private final Settings shared;
     private final LentSettings lent;
-    private final Backbone backbone = Backbone.inMemory();
-    private final List<Application> applications = new CopyOnWriteArrayList<>();
-    private Supplier<String> databases = () -> "jdbc:h2:mem:" + UUID.randomUUID();
+    private final TestWiring wiring;
+    private final Backbone backbone;
+    private final List<Application> applications;
+    private final List<Runnable> atClose = new ArrayList<>();
+    private Supplier<String> databases = this::usualDatabase;
 
     private TestSystem(Settings shared) {
         this.shared = shared;
-        this.lent = new LentSettings(shared);
+        this.wiring = new TestWiring(shared);
+        this.lent = new LentSettings(wiring.complete(shared));
+        this.applications = wiring.applications();
+        this.backbone =
+                new Backbone(
+                        Registry.inMemory(),
+                        Broker.inMemory(wiring.clock(), new Random()),
+                        Transport.inMemory(Ticker.system()));
     }
 
     /** Starts these services in order, with default settings; see {@link #start(Consumer)}. */
@@ -75,7 +92,8 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
     }
 
     /**
-     * Replaces H2 in memory for the services that start afterwards.
+     * Replaces H2 in memory, or the PostgreSQL of {@code doudou-postgres}, for the services that
+     * start afterwards.
      *
      * @param urls returns the JDBC URL of a new database for each service
      */
@@ -103,11 +121,21 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
                 .with(Option.flag(OWN_MIGRATIONS, false), true);
     }
 
+    private String usualDatabase() {
+        var server = ServiceLoader.load(TestDatabases.class).findFirst();
+        if (server.isEmpty()) {
+            return "jdbc:h2:mem:" + UUID.randomUUID();
+        }
+        var url = server.get().create();
+        atClose.add(() -> server.get().drop(url));
+        return url;
+    }
+
     private TestSystem open(Supplier<Settings> settings, Consumer<Application> setup) {
         try {
-            var application = Application.with(settings.get(), backbone);
+            var application = Application.with(wiring.complete(settings.get()), backbone);
             applications.add(application);
-            application.callInProcess(applications);
+            application.join(wiring);
             setup.accept(application);
             return this;
         } catch (RuntimeException | Error failure) {
@@ -119,7 +147,24 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
     /** Returns the client of a service, which may start later. */
     @Override
     public ServiceClient client(String name) {
-        return applications.getFirst().client(name);
+        var own = applications.getFirst();
+        return wiring.isAsProduction() ? own.clientOfTest(name) : own.client(name);
+    }
+
+    /**
+     * Lets time pass for jobs, delayed tasks, retries and {@link Application#clock}, and waits for
+     * the jobs and the outbox's receivers that become due. Calls do not time out by it, and tokens
+     * do not expire.
+     *
+     * @throws IllegalStateException if such work runs for more than a minute
+     */
+    public void advance(Duration duration) {
+        try {
+            wiring.clock().advance(duration);
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("interrupted while the clock advanced", stopped);
+        }
     }
 
     /** The broker of all services, for a test that publishes events. */
@@ -133,5 +178,7 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
         applications.reversed().forEach(Application::close);
         lent.close();
         backbone.close();
+        atClose.forEach(Runnable::run);
+        atClose.clear();
     }
 }

@@ -14,6 +14,7 @@ import io.doudou.http.NodeRecorder;
 import io.doudou.http.Tracing;
 import io.doudou.option.Settings;
 import io.doudou.task.WorkerStatus;
+import io.doudou.time.Ticker;
 
 import java.util.List;
 import java.util.Optional;
@@ -34,6 +35,11 @@ record TracedBroker(Tracing tracing, Optional<NodeRecorder> recorder, String nam
         if (recorder.isPresent()) {
             recorder.get().notePublisher(topic);
         }
+    }
+
+    @Override
+    public Ticker clock() {
+        return PublisherAware.clockOf(broker);
     }
 
     @Override

@@ -63,6 +63,20 @@ class SubscriptionsTest {
         assertThat(events.take()).isEqualTo("a");
     }
 
+    @Test
+    void theBrokerHttpRefusesToBeginWithEarlierEvents() {
+        var history = SubscriptionOptions.defaults().fromBeginning();
+        try (var earlier =
+                        Local.application(Map.of("GDD_BROKER", "http", "GDD_DEFAULTS", "0.4.0"));
+                var present =
+                        Local.application(Map.of("GDD_BROKER", "http", "GDD_DEFAULTS", "0.5.0"))) {
+            earlier.subscribe("orders", dead::add, history).start();
+
+            assertThatThrownBy(() -> present.subscribe("orders", dead::add, history).start())
+                    .hasMessageContaining("keeps no earlier events");
+        }
+    }
+
     private String reason() throws InterruptedException {
         return dead.take().message().header(DeadLetter.REASON).orElseThrow();
     }

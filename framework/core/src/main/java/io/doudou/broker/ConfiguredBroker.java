@@ -2,12 +2,18 @@ package io.doudou.broker;
 
 import io.doudou.option.Settings;
 import io.doudou.task.WorkerStatus;
+import io.doudou.time.Ticker;
 
 import java.util.List;
 import java.util.Optional;
 
 /** A broker with the settings from which its publishers take the names of their topics. */
 record ConfiguredBroker(Broker broker, Settings settings) implements Broker, PublisherAware {
+
+    @Override
+    public Ticker clock() {
+        return PublisherAware.clockOf(broker);
+    }
 
     @Override
     public List<Settings> nameSettings() {

@@ -20,7 +20,7 @@ import java.util.random.RandomGenerator;
  * The in-memory broker. A topic is a list of queues, in creation order; a message needs space in
  * each of them, so it is accepted by all or by none.
  */
-final class MemoryBroker implements Broker {
+final class MemoryBroker implements Broker, PublisherAware {
 
     /** How long a publisher waits for space. */
     static final Duration PUBLISH_WAIT = Duration.ofSeconds(5);
@@ -45,6 +45,14 @@ final class MemoryBroker implements Broker {
 
     Courier.Office office() {
         return office;
+    }
+
+    @Override
+    public void notePublisher(String topic) {}
+
+    @Override
+    public Ticker clock() {
+        return office.ticker();
     }
 
     String nextId() {

@@ -2,6 +2,7 @@ package io.doudou.broker;
 
 import io.doudou.api.Internal;
 import io.doudou.option.Settings;
+import io.doudou.time.Ticker;
 
 import java.util.List;
 
@@ -22,6 +23,16 @@ public interface PublisherAware {
         return lent.isEmpty() && broker instanceof PublisherAware aware
                 ? aware.nameSettings()
                 : lent;
+    }
+
+    /** The clock by which the events of a broker become due. */
+    static Ticker clockOf(Broker broker) {
+        return broker instanceof PublisherAware aware ? aware.clock() : Ticker.system();
+    }
+
+    /** The clock of the broker, which a test may advance. */
+    default Ticker clock() {
+        return Ticker.system();
     }
 
     /** Called by the thread that creates the publisher. */

@@ -25,6 +25,7 @@ public record Break(
         List<Use> uses,
         Location location) {
 
+    static final String REMOVED = "was removed or renamed";
     static final String RENAMED = "was renamed to %s";
     static final String REPLACED = "was removed, and %s is new";
 
@@ -116,6 +117,11 @@ public record Break(
                 isAnnounced && other.isAnnounced,
                 Stream.concat(uses.stream(), other.uses.stream()).distinct().toList(),
                 location);
+    }
+
+    /** Whether a method, topic or table is gone. */
+    public boolean isRemoval() {
+        return change.equals(REMOVED);
     }
 
     public Result result() {

@@ -100,7 +100,7 @@ public final class Comparison {
                         : Remedies.keepOperation(section, old.block());
         return new Break(
                         name,
-                        "was removed or renamed",
+                        Break.REMOVED,
                         remedy,
                         removal(old),
                         List.of(Use.of(section, old.block())),

@@ -292,15 +292,18 @@ public final class Settings {
 
     /** Whether a variable with this suffix is set, such as {@code PETSTORE_LOGIN}. */
     public boolean hasNameEnding(String end) {
-        return sources.stream()
-                .anyMatch(
-                        each ->
-                                each.texts().keySet().stream()
-                                        .anyMatch(
-                                                key ->
-                                                        key.endsWith(end)
-                                                                || key.endsWith(
-                                                                        end + SecretFiles.SUFFIX)));
+        return program.keySet().stream().anyMatch(key -> key.endsWith(end))
+                || sources.stream()
+                        .anyMatch(
+                                each ->
+                                        each.texts().keySet().stream()
+                                                .anyMatch(
+                                                        key ->
+                                                                key.endsWith(end)
+                                                                        || key.endsWith(
+                                                                                end
+                                                                                        + SecretFiles
+                                                                                                .SUFFIX)));
     }
 
     /**

@@ -1,11 +1,15 @@
 package io.doudou.outgoing;
 
+import org.jspecify.annotations.Nullable;
+
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Optional;
 
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLSession;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -17,26 +21,40 @@ final class HostVerifier extends X509ExtendedTrustManager {
 
     private static final String HTTPS = "HTTPS";
 
-    private final X509ExtendedTrustManager trust;
+    private final TrustedCertificates trust;
+    private final Optional<SystemCertificates> system;
 
-    HostVerifier(X509ExtendedTrustManager trust) {
+    HostVerifier(TrustedCertificates trust, Optional<SystemCertificates> system) {
         this.trust = trust;
+        this.system = system;
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, Socket socket)
             throws CertificateException {
         if (socket instanceof SSLSocket encrypted) {
+            if (isOfSystem(encrypted.getHandshakeSession(), chain, type)) {
+                return;
+            }
             encrypted.setSSLParameters(verifying(encrypted.getSSLParameters()));
         }
-        trust.checkServerTrusted(chain, type, socket);
+        trust.current().checkServerTrusted(chain, type, socket);
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type, SSLEngine engine)
             throws CertificateException {
-        engine.setSSLParameters(verifying(engine.getSSLParameters()));
-        trust.checkServerTrusted(chain, type, engine);
+        if (!isOfSystem(engine.getHandshakeSession(), chain, type)) {
+            engine.setSSLParameters(verifying(engine.getSSLParameters()));
+            trust.current().checkServerTrusted(chain, type, engine);
+        }
+    }
+
+    private boolean isOfSystem(@Nullable SSLSession session, X509Certificate[] chain, String type)
+            throws CertificateException {
+        return system.isPresent()
+                && session != null
+                && system.get().accepts(String.valueOf(session.getPeerHost()), chain, type);
     }
 
     private static SSLParameters verifying(SSLParameters parameters) {
@@ -53,23 +71,23 @@ final class HostVerifier extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, Socket socket)
             throws CertificateException {
-        trust.checkClientTrusted(chain, type, socket);
+        trust.current().checkClientTrusted(chain, type, socket);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type, SSLEngine engine)
             throws CertificateException {
-        trust.checkClientTrusted(chain, type, engine);
+        trust.current().checkClientTrusted(chain, type, engine);
     }
 
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type)
             throws CertificateException {
-        trust.checkClientTrusted(chain, type);
+        trust.current().checkClientTrusted(chain, type);
     }
 
     @Override
     public X509Certificate[] getAcceptedIssuers() {
-        return trust.getAcceptedIssuers();
+        return trust.current().getAcceptedIssuers();
     }
 }

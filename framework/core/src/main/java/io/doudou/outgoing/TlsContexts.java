@@ -2,29 +2,17 @@ package io.doudou.outgoing;
 
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
-import io.doudou.option.TextFile;
 import io.doudou.release.StricterRule;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.security.GeneralSecurityException;
-import java.security.KeyStore;
-import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.List;
 import java.util.Optional;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 
 /**
@@ -50,9 +38,14 @@ public final class TlsContexts {
         this.keys = isUnset ? null : new KeyManager[] {new ClientKeys(settings, certificate, key)};
     }
 
-    /** Trusts only the certificates in a file; those of the JDK if none is set. */
+    /**
+     * Trusts only the certificates in a file; those of the JDK if none is set. {@code
+     * GDD_CLIENT_TRUST} has the rules of {@link #trustInServices}.
+     */
     public SSLContext trusting(Option<String> file) {
-        return context(file, false);
+        return file.key().equals(OutgoingOptions.TRUST.key())
+                ? context(trustInServices())
+                : context(file, false);
     }
 
     /** For an HTTP server with a trust setting of its own, which takes precedence. */
@@ -79,53 +72,36 @@ public final class TlsContexts {
         }
     }
 
+    /**
+     * The check of the certificates of services that a client calls.
+     *
+     * @throws IllegalArgumentException if {@code GDD_CLIENT_TRUST} is unusable
+     */
+    public X509ExtendedTrustManager trustInServices() {
+        var withJdk = StricterRule.CLIENT_CERTIFICATES.binds(settings);
+        return new HostVerifier(
+                new TrustedCertificates(settings, OutgoingOptions.TRUST, withJdk),
+                SystemCertificates.of(settings));
+    }
+
+    /** The certificate that the client presents, if it has one. */
+    public Optional<KeyManager> ownCertificate() {
+        return keys == null ? Optional.empty() : Optional.of(keys[0]);
+    }
+
     private SSLContext context(Option<String> file, boolean withJdk) {
-        var path = settings.get(file);
+        return context(
+                new HostVerifier(
+                        new TrustedCertificates(settings, file, withJdk), Optional.empty()));
+    }
+
+    private SSLContext context(X509ExtendedTrustManager trust) {
         try {
             var context = SSLContext.getInstance("TLS");
-            context.init(
-                    keys, managers(path.isBlank() ? null : store(Path.of(path), withJdk)), null);
+            context.init(keys, new X509ExtendedTrustManager[] {trust}, null);
             return context;
-        } catch (IOException | GeneralSecurityException unusable) {
-            throw new IllegalArgumentException(
-                    "%s is \"%s\", but must be a PEM file with certificates: %s"
-                            .formatted(file.key(), path, unusable.getMessage()),
-                    unusable);
+        } catch (GeneralSecurityException missing) {
+            throw new IllegalStateException("this JDK has no TLS", missing);
         }
-    }
-
-    private static KeyStore store(Path file, boolean withJdk)
-            throws IOException, GeneralSecurityException {
-        var pem = new ByteArrayInputStream(TextFile.utf8(Files.readAllBytes(file)));
-        var trusted =
-                new ArrayList<Certificate>(
-                        CertificateFactory.getInstance("X.509").generateCertificates(pem));
-        if (trusted.isEmpty()) {
-            throw new IOException("there is no certificate in it");
-        }
-        if (withJdk) {
-            for (var manager : managers(null)) {
-                trusted.addAll(List.of(manager.getAcceptedIssuers()));
-            }
-        }
-        var store = KeyStore.getInstance(KeyStore.getDefaultType());
-        store.load(null, null);
-        for (var each : trusted) {
-            store.setCertificateEntry("trusted-" + store.size(), each);
-        }
-        return store;
-    }
-
-    /**
-     * @param store null for the JDK's trust store
-     */
-    private static HostVerifier[] managers(@Nullable KeyStore store)
-            throws GeneralSecurityException {
-        var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
-        trust.init(store);
-        return Arrays.stream(trust.getTrustManagers())
-                .map(X509ExtendedTrustManager.class::cast)
-                .map(HostVerifier::new)
-                .toArray(HostVerifier[]::new);
     }
 }

@@ -166,7 +166,28 @@ public enum StricterRule {
     PROGRAM_FOLDER(
             "0.5.0",
             "no error, but other settings: a main method or test that an IDE starts in the root"
-                    + " uses the .env and the database of its module");
+                    + " uses the .env and the database of its module"),
+    SYSTEM_MODEL(
+            "0.5.0",
+            "no error, but more settings: doudou run and svc deploy give the programs of a system"
+                    + " their queues, identities and keys, and its gateway names types by their"
+                    + " service; two services with one public route stop the build"),
+    TESTS_AS_PRODUCTION(
+            "0.5.0",
+            "in a TestSystem: a program with needs-login has its login, and calls between services"
+                    + " pass call filters and have only the credentials of production"),
+    LOCAL_POSTGRES(
+            "0.5.0",
+            "no error, but another address: doudou add postgresql names a server that the commands"
+                    + " and tests run themselves"),
+    HISTORY_OVER_HTTP(
+            "0.5.0",
+            "at the start: from() or fromBeginning() with the broker http, which has no earlier"
+                    + " events"),
+    CLIENT_CERTIFICATES(
+            "0.5.0",
+            "at the start: an unusable GDD_CLIENT_TLS_KEY; and wider trust: clients trust the JDK's"
+                    + " authorities beside GDD_CLIENT_TRUST");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

@@ -4,6 +4,7 @@ import io.doudou.api.Api;
 import io.doudou.data.engine.H2File;
 import io.doudou.option.Settings;
 import io.doudou.option.folder.ProgramFolder;
+import io.doudou.system.LocalPostgres;
 
 import org.jspecify.annotations.Nullable;
 
@@ -59,7 +60,8 @@ public record DatabaseAddress(String url, String user, String password) {
                             ? PROJECT_FILE.replace("FOLDER", folder.toAbsolutePath().toString())
                             : serverUrl(settings);
         }
-        return new DatabaseAddress(withUsualNames(url.strip()), user, password);
+        return new DatabaseAddress(
+                withUsualNames(LocalPostgres.resolve(url.strip(), folder)), user, password);
     }
 
     private static String serverUrl(Settings settings) {

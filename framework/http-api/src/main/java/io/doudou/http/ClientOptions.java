@@ -139,9 +139,10 @@ public final class ClientOptions {
     public static final Option<Boolean> GZIP = Option.flag("GDD_CLIENT_GZIP", false);
 
     /**
-     * A PEM file with the certificates that https nodes are verified with. Empty: those of the JDK.
-     * HTTP health checks, token issuers, Consul, etcd and Eureka trust them besides those of the
-     * JDK, unless they have a file of their own. With defaults before 0.3.0, only the checks do.
+     * A PEM file with the certificates that https nodes are verified with, beside those of the JDK;
+     * with defaults before 0.5.0, in their place. HTTP health checks, token issuers, Consul, etcd
+     * and Eureka trust them besides those of the JDK, unless they have a file of their own. With
+     * defaults before 0.3.0, only the checks do.
      */
     public static final Option<String> TRUST = OutgoingOptions.TRUST;
 
@@ -152,7 +153,9 @@ public final class ClientOptions {
     public static final Option<String> OWN_CERTIFICATE =
             Option.text("GDD_CLIENT_TLS_CERTIFICATE", "");
 
-    /** A PEM file with the private key of {@link #OWN_CERTIFICATE}, in PKCS #8 format. */
+    /**
+     * A PEM file with the private key of {@link #OWN_CERTIFICATE}, in PKCS #8, PKCS #1 or SEC 1.
+     */
     public static final Option<String> OWN_KEY = Option.text("GDD_CLIENT_TLS_KEY", "");
 
     /**

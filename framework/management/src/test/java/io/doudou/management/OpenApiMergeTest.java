@@ -36,6 +36,20 @@ class OpenApiMergeTest {
     }
 
     @Test
+    void qualifiedNamesDoNotDependOnTheOtherServices() {
+        var first = OpenApiMerge.qualified(users);
+        var second = OpenApiMerge.qualified(orders);
+        var alone = first.document().at("components", "schemas").members();
+
+        assertThat(alone).containsKeys("usersvc.User", "Problem").doesNotContainKey("User");
+        for (var parts : List.of(List.of(first, second), List.of(second, first))) {
+            assertThat(OpenApiMerge.of(parts).at("components", "schemas").members())
+                    .containsAllEntriesOf(alone)
+                    .containsKey("ordersvc.User");
+        }
+    }
+
+    @Test
     void everyReferenceLeadsSomewhere() {
         var merged = OpenApiMerge.of(List.of(users, orders));
         var text = merged.compact();

@@ -7,6 +7,7 @@ import io.doudou.http.Authenticator;
 import io.doudou.http.HttpOptions;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
+import io.doudou.system.SystemOptions;
 import io.doudou.time.Ticker;
 
 import java.lang.System.Logger;
@@ -46,6 +47,9 @@ public final class LoginExtension implements Extension {
                 || settings.has(HttpOptions.TLS_CLIENT_TRUST)
                 || settings.hasNameEnding(ServiceLogins.SUFFIX)) {
             addLogins(application, settings);
+        }
+        if (settings.has(SystemOptions.IDENTITY) || settings.has(SystemOptions.CALLERS)) {
+            application.use(new SignedIdentities(application::settings, Ticker.system()));
         }
     }
 

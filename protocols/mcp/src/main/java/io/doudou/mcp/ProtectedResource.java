@@ -3,11 +3,9 @@ package io.doudou.mcp;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.codec.tree.Json;
-import io.doudou.http.HttpOptions;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.filter.ProxyHeaders;
-import io.doudou.http.text.AddressRanges;
 import io.doudou.http.tool.OfferedTool;
 import io.doudou.option.Settings;
 
@@ -54,8 +52,7 @@ final class ProtectedResource {
                 list(settings, "GDD_LOGIN_AUDIENCE")
                         .filter(name -> name.matches(ORIGIN + "[\\w/.~%-]*") && name.endsWith(path))
                         .toList();
-        this.proxies =
-                new ProxyHeaders(AddressRanges.of(settings.get(HttpOptions.TRUSTED_PROXIES)));
+        this.proxies = ProxyHeaders.of(settings);
     }
 
     private static Stream<String> list(Settings settings, String key) {

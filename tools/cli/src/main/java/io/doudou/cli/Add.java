@@ -3,6 +3,7 @@ package io.doudou.cli;
 import io.doudou.cli.feature.Feature;
 import io.doudou.cli.feature.Features;
 import io.doudou.cli.project.ApiModule;
+import io.doudou.cli.project.Coordinates;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.SystemFolder;
@@ -37,6 +38,7 @@ import java.util.stream.Stream;
             "",
             "  doudou add                     list what can be added",
             "  doudou add postgresql flyway",
+            "  doudou add org.apache.commons:commons-csv:1.14.1",
             "  doudou add users               at the root of a system: a login for all services",
             "  doudou add catalog             in a service of a system: call catalog, receive its"
                     + " events",
@@ -71,7 +73,7 @@ final class Add implements Callable<Integer> {
         }
         var features =
                 names.stream()
-                        .filter(name -> link(name).isEmpty())
+                        .filter(name -> link(name).isEmpty() && shared(name).isEmpty())
                         .map(this::named)
                         .distinct()
                         .toList();
@@ -80,6 +82,7 @@ final class Add implements Callable<Integer> {
         }
         SystemSettings.restore(context);
         names.forEach(name -> link(name).ifPresent(link -> link.add(context, forTests)));
+        names.forEach(name -> shared(name).ifPresent(link -> link.add(context)));
         add(features);
         return 0;
     }
@@ -90,6 +93,12 @@ final class Add implements Callable<Integer> {
             for (var feature : features) {
                 showSteps(feature, system.add(feature));
             }
+        } else if (!features.isEmpty() && isForOwnModule(features)) {
+            var whole = Project.containing(context.folder());
+            var libraries =
+                    features.stream().flatMap(it -> it.libraries().stream()).distinct().toList();
+            new Addition(whole, whole.moduleIn(context.folder()).orElseThrow(), terminal)
+                    .add(libraries, List.of());
         } else if (!features.isEmpty()) {
             var project = project(features);
             ApiModule.around(context.folder()).ifPresent(api -> explain(api, project));
@@ -97,6 +106,19 @@ final class Add implements Callable<Integer> {
             markLogin(features.stream().map(Feature::name).toList(), project);
             features.forEach(feature -> showSteps(feature, feature.steps()));
         }
+    }
+
+    /**
+     * A shared module has no settings. A library by its coordinates may be one that records need.
+     */
+    private boolean isForOwnModule(List<Feature> features) {
+        boolean isShared =
+                SystemFolder.around(context.folder())
+                        .filter(it -> SharedLink.isShared(context.folder(), it))
+                        .isPresent();
+        return isShared
+                || (ApiModule.around(context.folder()).equals(Optional.of(context.folder()))
+                        && features.stream().allMatch(it -> it.name().contains(":")));
     }
 
     /** Outside of a system the user names the issuer, so the mark stops the next start. */
@@ -122,7 +144,24 @@ final class Add implements Callable<Integer> {
         return isOwn && Features.named(name).isPresent()
                 ? Optional.empty()
                 : SystemFolder.around(context.folder())
-                        .flatMap(system -> ServiceLink.to(name, system));
+                        .flatMap(
+                                system ->
+                                        ServiceLink.to(name, system)
+                                                .or(
+                                                        () ->
+                                                                ServiceLink.toProgram(name, system)
+                                                                        .filter(_ -> forTests)));
+    }
+
+    private Optional<SharedLink> shared(String name) {
+        return Features.named(name).isPresent()
+                ? Optional.empty()
+                : SystemFolder.around(context.folder())
+                        .flatMap(
+                                system ->
+                                        SharedLink.all(system)
+                                                .filter(it -> it.name().equals(name))
+                                                .findFirst());
     }
 
     private List<String> listing() {
@@ -135,7 +174,11 @@ final class Add implements Callable<Integer> {
                                                 link.callee(),
                                                 "call this service, and receive its events"));
         var features = Features.ALL.stream().map(it -> row(it.name(), it.summary()));
-        return Stream.concat(services, features).toList();
+        var shared =
+                SystemFolder.around(context.folder()).stream()
+                        .flatMap(SharedLink::all)
+                        .map(it -> row(it.name(), "use the types of this shared module"));
+        return Stream.of(services, shared, features).flatMap(rows -> rows).toList();
     }
 
     private static String row(String name, String summary) {
@@ -143,13 +186,24 @@ final class Add implements Callable<Integer> {
     }
 
     private Feature named(String name) {
+        if (name.contains(":")) {
+            return NamedLibrary.of(Coordinates.ofArgument(name));
+        }
         return Features.named(name)
+                .map(this::forProject)
                 .orElseThrow(
                         () ->
                                 new Failure(
                                         Failure.USAGE_ERROR,
                                         "cannot add '" + name + "'; choose one of these:",
                                         listing()));
+    }
+
+    private Feature forProject(Feature feature) {
+        return feature.name().equals("postgresql")
+                        && BuildDefaults.binds(StricterRule.LOCAL_POSTGRES, context.folder())
+                ? Features.localPostgres()
+                : feature;
     }
 
     private Project project(List<Feature> features) {
@@ -168,6 +222,9 @@ final class Add implements Callable<Integer> {
     }
 
     private void showSteps(Feature feature, List<String> steps) {
+        if (feature.name().contains(":")) {
+            return;
+        }
         terminal.blank();
         terminal.line(terminal.bold("Next, for " + feature.name() + ":"));
         steps.forEach(step -> terminal.line("  " + step));

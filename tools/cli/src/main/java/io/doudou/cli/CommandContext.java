@@ -1,15 +1,19 @@
 package io.doudou.cli;
 
 import io.doudou.cli.project.BuildTool;
+import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.project.ShippingOrder;
 import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.table.LocalDatabases;
+import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * The context of a command: terminal, programs, current folder, environment and clock. Tests
@@ -55,6 +59,16 @@ record CommandContext(
         return SystemFolder.isRoot(folder)
                 ? ShippingOrder.of(folder).stream().map(this::in).toList()
                 : List.of(this);
+    }
+
+    /** The system of the current folder, if the commands derive its settings. */
+    Optional<BuiltSystem> builtSystem() {
+        return BuiltSystem.around(folder, home -> Settings.read(new String[0], environment, home));
+    }
+
+    /** The project's own PostgreSQL, which the command closes. */
+    LocalDatabases localDatabases() {
+        return new LocalDatabases(shell, terminal, environment, Version.number());
     }
 
     /** Maven or Gradle, for the current folder. */

@@ -68,6 +68,7 @@ final class ContractCommand implements Callable<Integer> {
                     "there is no service, topic or table that Doudou 0.3 or later has compiled; if"
                             + " the project has an earlier release, run: doudou upgrade");
         }
+        ProjectContracts.checkSystem(context);
         if (isCheck) {
             contracts.check();
             contracts.printKept();

@@ -72,6 +72,12 @@ final class Crud implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        try (options) {
+            return run();
+        }
+    }
+
+    private int run() {
         if (!options.read(context, this::writeOrReverse)) {
             // The record was written a moment ago.
             options.read(

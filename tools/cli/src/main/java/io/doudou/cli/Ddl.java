@@ -98,6 +98,12 @@ final class Ddl implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        try (options) {
+            return run();
+        }
+    }
+
+    private int run() {
         if (dao || !daoFolder.isEmpty()) {
             terminal.line("The compiler writes the data access objects now: BookDao beside Book.");
         }

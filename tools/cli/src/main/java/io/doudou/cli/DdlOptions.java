@@ -4,6 +4,7 @@ import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Project;
+import io.doudou.cli.table.LocalDatabases;
 import io.doudou.cli.table.ProjectTables;
 import io.doudou.data.schema.Planner;
 import io.doudou.option.Settings;
@@ -14,12 +15,13 @@ import picocli.CommandLine.Option;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * Options of the commands that compare records with tables, and the code that reads the project for
  * them.
  */
-final class DdlOptions {
+final class DdlOptions implements AutoCloseable {
 
     @Option(
             names = "--allow-drop",
@@ -40,6 +42,8 @@ final class DdlOptions {
             paramLabel = "FILE",
             description = "The settings: .env, or .env.NAME, which overrides it. Default: .env")
     private String env = ".env";
+
+    private Optional<LocalDatabases> databases = Optional.empty();
 
     /**
      * The records of the current project and its database.
@@ -80,10 +84,16 @@ final class DdlOptions {
         return context.buildTool().project().serviceOrAll(context.folder());
     }
 
-    private <T> T read(CommandContext context, Project project, ProjectReader<T> reader) {
+    boolean hasChoicesOfOneService() {
+        return allowDrop || !renames.isEmpty();
+    }
+
+    <T> T read(CommandContext context, Project project, ProjectReader<T> reader) {
         var code = new ProjectCode(context, project);
         var settings = Failure.ifInvalid(() -> settings(context.downTo(project.home())));
         var libraries = code.runtimeLibraries();
+        databases = databases.or(() -> Optional.of(context.localDatabases()));
+        var _ = databases.orElseThrow().provide(project.home(), settings);
         try (var javac = new Javac()) {
             return code.analyze(
                     javac,
@@ -117,6 +127,12 @@ final class DdlOptions {
             throw Failure.usageError("--env is '" + env + "', but there is no such file");
         }
         return env.substring(".env.".length());
+    }
+
+    /** Stops the project's own PostgreSQL, if it was started for the command. */
+    @Override
+    public void close() {
+        databases.ifPresent(LocalDatabases::close);
     }
 
     /** The options as the planner takes them. */

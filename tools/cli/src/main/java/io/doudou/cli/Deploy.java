@@ -1,10 +1,15 @@
 package io.doudou.cli;
 
 import io.doudou.cli.kube.DeployedService;
+import io.doudou.cli.kube.DeployedSystem;
+import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.project.BuildTool;
+import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.upgrade.BuildDefaults;
 import io.doudou.release.StricterRule;
+import io.doudou.system.SystemProgram;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -12,8 +17,10 @@ import picocli.CommandLine.Option;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 
 /** The command {@code doudou svc deploy}: deploys the service to a Kubernetes cluster. */
 @Command(
@@ -80,10 +87,57 @@ final class Deploy implements Callable<Integer> {
             refuseValuesOfOneService();
         }
         services.forEach(options::file); // Nothing is deployed unless all were pushed.
-        for (var each : services) {
-            deploy(each);
+        var system = undo ? Optional.<BuiltSystem>empty() : builtSystem();
+        var ordered =
+                system.filter(_ -> services.size() > 1)
+                        .map(it -> it.deploymentOrder().stream().map(context::in).toList())
+                        .orElse(services);
+        for (int i = 0; i < ordered.size(); i++) {
+            var home = ordered.get(i);
+            var later = ordered.subList(i + 1, ordered.size());
+            deploy(home, system.flatMap(it -> place(it, home, later)));
         }
         return 0;
+    }
+
+    /** The settings of each service follow from the classes of all. */
+    private Optional<BuiltSystem> builtSystem() {
+        var system = context.builtSystem();
+        if (system.isPresent()) {
+            var root = context.in(system.get().root());
+            var _ = ProjectContracts.build(root.services(), root);
+            system.get().check(context.terminal());
+        } else if (SystemFolder.around(context.folder()).isPresent()) {
+            context.terminal()
+                    .warning(
+                            "with doudou.defaults 0.5.0, the services get one console, a trusted"
+                                    + " gateway, their queues and identities");
+        }
+        return system;
+    }
+
+    private Optional<DeployedSystem> place(
+            BuiltSystem system, CommandContext home, List<CommandContext> later) {
+        var model = system.model();
+        Function<CommandContext, Optional<SystemProgram>> programIn =
+                it -> model.program(BuiltSystem.nameOf(options.project(it)));
+        var placed =
+                programIn
+                        .apply(home)
+                        .map(
+                                it ->
+                                        new DeployedSystem(
+                                                model,
+                                                it,
+                                                other ->
+                                                        Manifests.serviceName(
+                                                                system.homeOf(other))));
+        var following = later.stream().flatMap(it -> programIn.apply(it).stream()).toList();
+        placed.ifPresent(
+                it ->
+                        it.warnings(options.deployed(home).kubectl(), following)
+                                .forEach(context.terminal()::warning));
+        return placed;
     }
 
     private void refuseValuesOfOneService() {
@@ -99,8 +153,9 @@ final class Deploy implements Callable<Integer> {
         }
     }
 
-    private void deploy(CommandContext home) throws InterruptedException {
-        var request = request(home);
+    private void deploy(CommandContext home, Optional<DeployedSystem> system)
+            throws InterruptedException {
+        var request = request(home, system);
         var file = options.file(home);
         var service = options.deployed(home);
         context.terminal().line(file.getFileName() + " to " + service.kubectl().target().text());
@@ -132,13 +187,14 @@ final class Deploy implements Callable<Integer> {
         }
     }
 
-    private DeployedService.Request request(CommandContext home) {
+    private DeployedService.Request request(CommandContext home, Optional<DeployedSystem> system) {
         return new DeployedService.Request(
                 options.project(home),
                 context.environment(),
                 Set.copyOf(replacedSecrets),
                 takeOver,
-                !takeOver && hasEarlierDefaults());
+                !takeOver && hasEarlierDefaults(),
+                system);
     }
 
     private boolean hasEarlierDefaults() {

@@ -171,6 +171,7 @@ public final class Doudou implements Runnable {
                 .addSubcommand(events)
                 .addSubcommand(new Trace(context))
                 .addSubcommand(ddl)
+                .addSubcommand(new Db(context))
                 .addSubcommand(new Name(context))
                 .addSubcommand(new Demo(context))
                 .addSubcommand(new Completion(context))

@@ -29,6 +29,8 @@ import java.util.concurrent.Callable;
             "Existing files are kept, so running it again changes nothing.",
             "",
             "  doudou svc init shop --system    for several services; add each with svc init there",
+            "  doudou svc init money --shared   in a system: a module for types that services"
+                    + " share",
             "  doudou svc init user-service",
             "  doudou svc init user-service --package com.shop.user",
             "  doudou svc init user-service --db",
@@ -82,6 +84,11 @@ final class Init implements Callable<Integer> {
             description = "Create a repository for several services, with none yet.")
     private boolean system;
 
+    @Option(
+            names = "--shared",
+            description = "In a system, create a module with no program, for shared types.")
+    private boolean shared;
+
     Init(CommandContext context) {
         this.context = context;
     }
@@ -92,6 +99,11 @@ final class Init implements Callable<Integer> {
             throw Failure.usageError("--db, --type and --from are not for a --gateway");
         }
         var around = SystemFolder.around(context.resolve(folder));
+        if (shared && (around.isEmpty() || system || gateway || database || type.isPresent())) {
+            throw Failure.usageError(
+                    "--shared takes only --package, and adds to a system; run it at the root of"
+                            + " one");
+        }
         if (system) {
             return createSystem(around);
         }
@@ -142,10 +154,21 @@ final class Init implements Callable<Integer> {
         var terminal = context.terminal();
         var member = new SystemMember(around, context.resolve(folder), packageName, terminal);
         SystemSettings.restore(context.in(around.root()));
+        if (shared) {
+            member.addShared();
+            terminal.blank();
+            terminal.line(
+                    "Next, in each service that uses it: "
+                            + terminal.bold("doudou add " + context.resolve(folder).getFileName()));
+            return 0;
+        }
         if (gateway) {
             member.addGateway();
         } else {
             member.addService(database, type);
+            if (database) {
+                new SystemAddition(around, terminal).shareDatabaseWith(context.resolve(folder));
+            }
         }
         terminal.blank();
         terminal.line("Next, at the root of the system: " + terminal.bold("doudou run"));

@@ -2,8 +2,10 @@ package io.doudou.cli;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Project;
+import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.cli.table.MigrationFolder;
+import io.doudou.data.schema.Planner;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -13,6 +15,7 @@ import picocli.CommandLine.Spec;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 
@@ -29,7 +32,7 @@ import java.util.concurrent.Callable;
             "the result; your tables are neither read nor changed. The file is the next version",
             "in src/main/resources/db/migration. Review it, edit it if needed, and",
             "check it in: with GDD_DB_MIGRATE=true and Flyway among the libraries, the service",
-            "applies it when it starts.",
+            "applies it when it starts. At the root of a system, each service gets its own.",
             "",
             "  doudou ddl migration add_price",
             ""
@@ -65,8 +68,45 @@ final class Migration implements Callable<Integer> {
         }
         var words = words();
         var terms = options.plannerTerms();
-        var project = DdlOptions.project(context);
-        var tables = options.tables(context, project);
+        try (options) {
+            for (var project : projects()) {
+                migrate(project, words, terms);
+            }
+        }
+        return 0;
+    }
+
+    /** At the root of a system, each service with tables. */
+    private List<Project> projects() {
+        if (!SystemFolder.isRoot(context.folder())) {
+            return List.of(DdlOptions.project(context));
+        }
+        SystemSettings.restore(context);
+        var all = Project.containing(context.folder()).servicesWithTables();
+        if (all.isEmpty()) {
+            throw new Failure(
+                    "no service of the system has tables; run in its folder: doudou add data");
+        }
+        if (all.size() > 1 && options.hasChoicesOfOneService()) {
+            throw Failure.usageError(
+                    "--rename and --allow-drop are for one service; run the command in its folder");
+        }
+        return all;
+    }
+
+    private void migrate(Project project, String words, Planner.Terms terms) throws IOException {
+        var isOneOfSeveral = SystemFolder.isRoot(context.folder());
+        var tables =
+                isOneOfSeveral
+                        ? options.read(context, project, (_, _, all) -> all)
+                        : options.tables(context, project);
+        if (isOneOfSeveral) {
+            terminal.line(terminal.bold(project.relativePath(project.home())));
+        }
+        if (tables.records().isEmpty()) {
+            terminal.line("No record has @Table.");
+            return;
+        }
         warnOfJavaMigrations(project);
         var migrations =
                 new MigrationFolder(project.mainModule().resources(), context.environment());
@@ -85,7 +125,6 @@ final class Migration implements Callable<Integer> {
                 proposal.steps().isEmpty()
                         ? "nothing was written"
                         : "the migration omits some tables");
-        return 0;
     }
 
     private void warnOfJavaMigrations(Project project) {

@@ -7,12 +7,14 @@ import io.doudou.cli.project.ModuleContract;
 import io.doudou.cli.project.Outputs;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Service;
+import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.contract.Break;
 import io.doudou.contract.Contract;
 import io.doudou.contract.MigrationVersions;
+import io.doudou.contract.MovedRoute;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -52,7 +54,20 @@ final class ProjectContracts {
      */
     static List<Service> buildRelease(CommandContext context) {
         SystemSettings.restore(context);
-        var folders = context.services();
+        var services = build(context.services(), context);
+        for (var service : services) {
+            refuseClashingMigrations(service);
+            new ProjectContracts(context, ModuleContract.of(service.project())).release();
+            Manifests.comingName(service.project().home()).ifPresent(context.terminal()::warning);
+        }
+        if (SystemFolder.isRoot(context.folder())) {
+            checkSystem(context);
+        }
+        return services;
+    }
+
+    /** Brings the classes of the services in these folders up to date. */
+    static List<Service> build(List<CommandContext> folders, CommandContext context) {
         if (folders.size() > 1) {
             var tool = context.buildTool();
             tool.libraries(tool.project()); // One run of Maven for all.
@@ -65,12 +80,12 @@ final class ProjectContracts {
                 ServiceBuild.withoutContractWarnings(folders.get(i)).run();
             }
         }
-        for (var service : services) {
-            refuseClashingMigrations(service);
-            new ProjectContracts(context, ModuleContract.of(service.project())).release();
-            Manifests.comingName(service.project().home()).ifPresent(context.terminal()::warning);
-        }
         return services;
+    }
+
+    /** Stops if the built services of a system do not fit together. */
+    static void checkSystem(CommandContext context) {
+        context.builtSystem().ifPresent(it -> it.check(context.terminal()));
     }
 
     /** The generator reports these too, but Maven does not run it for a new resource alone. */
@@ -145,8 +160,9 @@ final class ProjectContracts {
      * @throws Failure before it writes, unless the names are exactly those of the breaks
      */
     void update(List<String> accepted) {
-        var breaks = breaks();
-        var names = breaks.stream().map(Break::name).distinct().toList();
+        var moved = modules.stream().flatMap(each -> moved(each).stream()).toList();
+        var breaks = modules.stream().flatMap(this::breaksBesideMoves).toList();
+        var names = breaks().stream().map(Break::name).distinct().toList();
         for (var name : accepted) {
             if (!name.equals(ALL) && !names.contains(name)) {
                 throw Failure.usageError(
@@ -161,8 +177,31 @@ final class ProjectContracts {
             refuse(breaks.stream().filter(each -> !accepted.contains(each.name())).toList());
         }
         modules.forEach(this::write);
+        moved.forEach(this::printMove);
         printOrder(breaks);
         modules.forEach(this::printNotes);
+    }
+
+    /** Only a system has one gateway for all its modules. */
+    private List<MovedRoute> moved(ModuleContract module) {
+        return SystemFolder.around(context.folder()).isPresent()
+                ? module.movedTo(modules)
+                : List.of();
+    }
+
+    private Stream<Break> breaksBesideMoves(ModuleContract module) {
+        var moved = moved(module).stream().map(MovedRoute::name).toList();
+        return module.breaks().stream()
+                .filter(it -> !(it.isRemoval() && moved.contains(it.name())));
+    }
+
+    private void printMove(MovedRoute moved) {
+        terminal.blank();
+        terminal.line(terminal.bold("Moved: " + moved.name() + " to " + moved.service()));
+        terminal.line(
+                "  Behind the gateway nothing breaks. Deploy "
+                        + moved.service()
+                        + " first, then the services that call it, then the one that had it.");
     }
 
     /** A file that has access rules takes breaks only by their names. */
@@ -223,7 +262,7 @@ final class ProjectContracts {
 
     private void write(ModuleContract module) {
         if (module.hasNews()) {
-            module.write();
+            module.write(moved(module));
             terminal.line(terminal.green("  wrote ") + path(module) + " (check it in)");
         } else {
             printKept(module);

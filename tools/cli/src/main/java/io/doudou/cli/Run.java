@@ -2,6 +2,8 @@ package io.doudou.cli;
 
 import io.doudou.cli.run.SingleService;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.table.LocalDatabases;
+import io.doudou.option.Settings;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -9,6 +11,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -63,12 +66,25 @@ final class Run implements Callable<Integer> {
             return watch();
         }
         var service = new ServiceBuild(context).run();
-        var process = context.shell().start(service.program(arguments));
-        return ShutdownHook.await(process, () -> {});
+        try (var databases = context.localDatabases()) {
+            provide(databases, service.project().home());
+            var process = context.shell().start(service.program(arguments));
+            return ShutdownHook.await(process, databases::close);
+        }
+    }
+
+    private void provide(LocalDatabases databases, Path home) {
+        var _ =
+                databases.provide(
+                        home,
+                        Settings.read(
+                                arguments.toArray(String[]::new), context.environment(), home));
     }
 
     private int watch() {
-        try (var _ = ShutdownHook.ofThisThread()) {
+        try (var _ = ShutdownHook.ofThisThread();
+                var databases = context.localDatabases()) {
+            provide(databases, context.buildTool().home());
             new SingleService(context.shell(), terminal, arguments, wantsDebugger())
                     .run(context.folder(), Version.number());
         } catch (InterruptedException stopped) {

@@ -28,6 +28,16 @@ record ServiceLink(SystemFolder system, String callee) {
                 .findFirst();
     }
 
+    /**
+     * The link to a program without an API module, such as {@code accounts}. Only tests can use it.
+     */
+    static Optional<ServiceLink> toProgram(String name, SystemFolder system) {
+        return system.pom().modules().contains(name)
+                        && !SharedLink.isShared(system.root().resolve(name), system)
+                ? Optional.of(new ServiceLink(system, name))
+                : Optional.empty();
+    }
+
     static List<ServiceLink> all(SystemFolder system) {
         return system.pom().modules().stream()
                 .filter(module -> module.endsWith(SystemFolder.API))
@@ -51,19 +61,27 @@ record ServiceLink(SystemFolder system, String callee) {
                     "run this in the folder of the service that is to use " + callee);
         }
         var caller = whole.moduleIn(context.folder()).orElseThrow();
-        var libraries = new ArrayList<>(List.of(library(whole, caller, api())));
+        var libraries = new ArrayList<Library>();
+        if (hasApi()) {
+            libraries.add(library(system, whole, caller, api()));
+        }
         if (forTests) {
-            libraries.add(library(whole, caller, callee).in("test"));
+            libraries.add(library(system, whole, caller, callee).in("test"));
         }
         new Addition(whole, caller, context.terminal()).add(libraries, List.of());
         showUse(context.terminal(), whole, caller, forTests);
+    }
+
+    private boolean hasApi() {
+        return system.pom().modules().contains(api());
     }
 
     private String api() {
         return callee + SystemFolder.API;
     }
 
-    private Library library(Project whole, Module caller, String folder) {
+    /** The dependency on the module in a folder of the system. */
+    static Library library(SystemFolder system, Project whole, Module caller, String folder) {
         var module =
                 whole.moduleIn(system.root().resolve(folder))
                         .orElseThrow(() -> new Failure("this project has no module " + folder));
@@ -78,11 +96,14 @@ record ServiceLink(SystemFolder system, String callee) {
     private void showUse(Terminal terminal, Project whole, Module caller, boolean forTests) {
         var type = Names.camel(callee);
         terminal.blank();
-        terminal.line(terminal.bold("Next, in Main.open, with the interfaces of " + api() + ":"));
-        terminal.line("  To call it: %1$s client = %1$sClient.of(app);".formatted(type));
-        terminal.line(
-                "  To receive the events of an interface %1$sEvents: app.subscribe(%1$sEventsTopics.of(receiver).queue(\"%2$s\"));"
-                        .formatted(type, caller.name()));
+        if (hasApi()) {
+            terminal.line(
+                    terminal.bold("Next, in Main.open, with the interfaces of " + api() + ":"));
+            terminal.line("  To call it: %1$s client = %1$sClient.of(app);".formatted(type));
+            terminal.line(
+                    "  To receive the events of an interface %1$sEvents: app.subscribe(%1$sEventsTopics.of(receiver).queue(\"%2$s\"));"
+                            .formatted(type, caller.name()));
+        }
         if (forTests) {
             whole.moduleIn(system.root().resolve(callee))
                     .flatMap(Module::mainClass)

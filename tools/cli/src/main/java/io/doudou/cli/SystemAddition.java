@@ -1,6 +1,7 @@
 package io.doudou.cli;
 
 import io.doudou.cli.feature.Feature;
+import io.doudou.cli.feature.Features;
 import io.doudou.cli.feature.Library;
 import io.doudou.cli.feature.Variable;
 import io.doudou.cli.project.Failure;
@@ -13,8 +14,10 @@ import io.doudou.option.SettingsFiles;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** {@code doudou add} at the root of a system, where it applies to all services. */
 final class SystemAddition {
@@ -53,7 +56,8 @@ final class SystemAddition {
 
     /** All services get the driver, but only those with tables an address, and each its own. */
     private void addToDatabases(Feature feature) {
-        if (feature.variables().isEmpty() || servicesWithTables().isEmpty()) {
+        if (feature.variables().isEmpty()
+                || Project.containing(system.root()).servicesWithTables().isEmpty()) {
             throw new Failure(
                     "at the root, this changes only services that have tables; run it in the folder"
                             + " of a service");
@@ -61,13 +65,30 @@ final class SystemAddition {
         atRoot().add(
                         feature.libraries().stream().filter(it -> !it.equals(DATA)).toList(),
                         List.of());
-        servicesWithTables()
+        Project.containing(system.root())
+                .servicesWithTables()
                 .forEach(service -> new Addition(service, terminal).add(List.of(feature)));
     }
 
-    private List<Project> servicesWithTables() {
+    /**
+     * Gives a new service with tables the PostgreSQL and the migrations that its tests get from the
+     * root.
+     */
+    void shareDatabaseWith(Path folder) {
         var whole = Project.containing(system.root());
-        return whole.homes().stream().map(whole::service).filter(Project::usesDatabase).toList();
+        var root = whole.moduleIn(system.root()).orElseThrow();
+        if (whole.scopeOf(root, "io.doudou", "doudou-postgres").isPresent()) {
+            var flyway =
+                    Features.named("flyway")
+                            .filter(
+                                    _ ->
+                                            whole.scopeOf(root, "org.flywaydb", "flyway-core")
+                                                    .isPresent());
+            new Addition(whole.service(folder), terminal)
+                    .add(
+                            Stream.concat(Stream.of(Features.localPostgres()), flyway.stream())
+                                    .toList());
+        }
     }
 
     private List<String> addUsers() throws IOException {
@@ -80,6 +101,7 @@ final class SystemAddition {
                             .formatted(ISSUER));
         }
         new SystemMember(system, folder, Optional.empty(), terminal).addAccounts();
+        shareDatabaseWith(folder);
         var settings = folder.resolve(".env");
         SystemSettings.writeWithKey(settings, settings);
         atRoot().add(

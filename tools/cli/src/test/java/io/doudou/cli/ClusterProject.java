@@ -7,13 +7,10 @@ import io.doudou.cli.kube.Kubelet;
 import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.kube.ProjectManifests;
 import io.doudou.cli.shell.Program;
-import io.doudou.time.Ticker;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -23,8 +20,6 @@ import java.util.function.Predicate;
 
 /** A pushed project, and the commands of its user in one namespace of a real API server. */
 final class ClusterProject {
-
-    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
 
     final Map<String, String> environment = new HashMap<>();
 
@@ -101,7 +96,8 @@ final class ClusterProject {
                                 isRun.test(it)
                                         ? cluster.connected(it.with(kubectlFlags))
                                         : Program.in(folder, "false"));
-        return CommandRun.of(shell, folder, environment, new KubeletTicker(), line.split(" "));
+        return CommandRun.of(
+                shell, folder, environment, new KubeletTicker(kubelet, namespace), line.split(" "));
     }
 
     String kubectl(String line) {
@@ -129,26 +125,5 @@ final class ClusterProject {
 
     void restartContainers() {
         kubelet.restartContainers(namespace);
-    }
-
-    /** Starts pods while the command waits for them. */
-    private final class KubeletTicker implements Ticker {
-        @Override
-        public long nanos() {
-            return Ticker.system().nanos();
-        }
-
-        @Override
-        public Instant now() {
-            return Ticker.system().now();
-        }
-
-        @Override
-        public void sleep(Duration duration) throws InterruptedException {
-            kubelet.startPods(namespace);
-            do {
-                Ticker.system().sleep(POLL_INTERVAL);
-            } while (kubelet.startPods(namespace));
-        }
     }
 }

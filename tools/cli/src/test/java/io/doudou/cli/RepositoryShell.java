@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +26,11 @@ final class RepositoryShell extends ChangedShell {
 
     /** Its Maven knows all projects in this folder. */
     RepositoryShell(Path folder) {
-        super(RepositoryShell::withoutRegistry);
+        this(folder, UnaryOperator.identity());
+    }
+
+    RepositoryShell(Path folder, UnaryOperator<Program> change) {
+        super(it -> change.apply(withoutRegistry(it)));
         this.folder = folder;
     }
 

@@ -20,7 +20,10 @@ record Turns(int number, RecordedTimes times) {
     private static final double PROCESSOR_SECONDS_MIN = 10;
 
     /** Each is the only test of a way in which most users work. */
-    private static final Set<String> ALWAYS = Set.of("io.doudou.installed.LanguageServerTest");
+    private static final Set<String> ALWAYS =
+            Set.of(
+                    "io.doudou.installed.LanguageServerTest",
+                    "io.doudou.installed.ShopScenarioTest");
 
     private record Expensive(Job job, String name, double seconds) {}
 

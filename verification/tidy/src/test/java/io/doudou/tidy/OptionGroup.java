@@ -31,6 +31,7 @@ record OptionGroup(String title, Pattern keys) {
                     group("Logs and management pages", "GDD_(LOG_.*|MANAGE_.*|HTTP_ACCESS_LOG)"),
                     group("Logins and rate limits", "GDD_(LOGIN|RATE)_.*"),
                     group("The gateway", "GDD_GATEWAY_.*"),
+                    group("A system of services", "GDD_SYSTEM_.*"),
                     group("Browsers on other sites", "GDD_CORS_.*"),
                     group(
                             "Limits and threads of the server",

@@ -51,6 +51,7 @@ record ProjectModule(
                             "selector",
                             "service",
                             "stream",
+                            "system",
                             "task",
                             "time",
                             "transport",
@@ -80,7 +81,8 @@ record ProjectModule(
                             "gossip",
                             "http-api",
                             "mcp",
-                            "openapi")
+                            "openapi",
+                            "postgres")
                     .with(
                             "com.sun.source",
                             "picocli",
@@ -213,6 +215,7 @@ record ProjectModule(
                     onCore("zookeeper").with("org.apache.curator", "org.apache.zookeeper"),
                     GENERATOR,
                     alone("protoc").with("com.google.protobuf"),
+                    onCore("postgres").with("org.tukaani.xz"),
                     onCore("openapi").with("org.snakeyaml"),
                     alone("image").with("com.google.cloud.tools.jib"),
                     CLI);

@@ -13,33 +13,38 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
- * Copies each event of the outbox for every queue of its topic: those that have members, and those
- * that the database remembers. Thread-safe.
+ * Copies each event of the outbox for every queue of its topic: those that have members, those that
+ * the system declares, and those that the database remembers. Thread-safe.
  */
 final class FanOut {
 
     private final OutboxSql sql;
     private final QueueTable queues;
     private final DirectDelivery direct;
+    private final List<QueueName> declared;
     private final Consumer<QueueName> whenAdded;
     private final Ticker ticker;
     private final OrderGuard guard;
     private final LateQueues late;
 
     /**
+     * @param declared the queues of the system, which may not have subscribed yet
      * @param whenAdded is called after the commit, for each queue that has got events
      */
     FanOut(
             OutboxSql sql,
             DirectDelivery direct,
+            List<QueueName> declared,
             Consumer<QueueName> whenAdded,
             OrderGuard guard,
             Ticker ticker) {
         this.sql = sql;
         this.queues = new QueueTable(sql);
         this.direct = direct;
+        this.declared = declared;
         this.whenAdded = whenAdded;
         this.ticker = ticker;
         this.guard = guard;
@@ -66,19 +71,24 @@ final class FanOut {
                 : sql.transaction(() -> guard.keepLast(store(attempts, present)));
     }
 
-    /** Finds the queues of an event that have members; the registry may fail or take a while. */
+    /** Finds the queues of an event; the registry may fail or take a while. */
     private Attempt check(StoredEvent event, Map<String, List<QueueName>> present) {
         try {
             event.message();
-            present.computeIfAbsent(event.topic(), this::withMembers);
+            present.computeIfAbsent(event.topic(), this::queuesOf);
             return Attempt.delivered(event);
         } catch (RuntimeException failure) {
             return Attempt.failed(event, failure);
         }
     }
 
-    private List<QueueName> withMembers(String topic) {
-        var found = direct.members(topic).stream().map(QueueName::of).distinct().toList();
+    private List<QueueName> queuesOf(String topic) {
+        var found =
+                Stream.concat(
+                                direct.members(topic).stream().map(QueueName::of),
+                                declared.stream().filter(it -> it.topic().equals(topic)))
+                        .distinct()
+                        .toList();
         if (!found.stream().allMatch(QueueName::fits)) {
             throw new IllegalArgumentException(
                     "the name of a queue of %s has more than %s characters; give it a shorter one"

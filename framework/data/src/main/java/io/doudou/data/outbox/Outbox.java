@@ -17,6 +17,7 @@ import io.doudou.figure.Figure;
 import io.doudou.health.Check;
 import io.doudou.health.Resource;
 import io.doudou.option.Settings;
+import io.doudou.system.AdvancingClock;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
@@ -121,6 +122,7 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
                                 new OutboxQueues(
                                         sql,
                                         direct.get(),
+                                        QueueName.declaredFor(broker),
                                         this::store,
                                         guard,
                                         retention,
@@ -136,6 +138,11 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
      * @param broker receives the events; it is not closed with the outbox
      */
     public static Outbox of(Database database, Broker broker) {
+        if (PublisherAware.clockOf(broker) instanceof AdvancingClock clock) {
+            var outbox = of(database, broker, clock);
+            clock.add(outbox.new OfTest());
+            return outbox;
+        }
         return of(database, broker, Ticker.system());
     }
 
@@ -352,6 +359,30 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
         return Figure.listOf(
                 new OutboxMetrics(dispatcher, knownQueues(), census.known(), retention.total())
                         .at(ticker.now()));
+    }
+
+    /** Follows the clock of a test, in the order in which events pass the tables. */
+    private final class OfTest implements AdvancingClock.Follower {
+
+        @Override
+        public boolean hasCaughtUp() {
+            if (isClosed.get()) {
+                return true;
+            }
+            if (!dispatcher.isReady() || !scheduled.hasCaughtUp()) {
+                return false;
+            }
+            if (table.hasDue(ticker.now())) {
+                dispatcher.wake();
+                return false;
+            }
+            return queues.map(OutboxQueues::hasCaughtUp).orElse(true);
+        }
+
+        @Override
+        public String toString() {
+            return "a receiver of " + Outbox.this;
+        }
     }
 
     /** Delivers pending events for at most a few seconds, then stops delivering. */

@@ -68,6 +68,7 @@ final class OutboxQueues implements AutoCloseable {
     OutboxQueues(
             OutboxSql sql,
             DirectDelivery direct,
+            List<QueueName> declared,
             BiConsumer<String, Message> outbox,
             OrderGuard guard,
             Retention retention,
@@ -80,7 +81,7 @@ final class OutboxQueues implements AutoCloseable {
         this.retention = retention;
         this.workers = workers;
         this.ticker = ticker;
-        this.fanOut = new FanOut(sql, direct, this::added, guard, ticker);
+        this.fanOut = new FanOut(sql, direct, declared, this::added, guard, ticker);
         this.watch = new Loop(workers, "outbox-queues", sql.database(), this::watch);
     }
 
@@ -172,6 +173,11 @@ final class OutboxQueues implements AutoCloseable {
                 remembered.add(name);
             }
         }
+    }
+
+    /** Whether no event is running or due in any queue that has members. */
+    boolean hasCaughtUp() {
+        return known().stream().filter(it -> !it.worker().hasCaughtUp()).toList().isEmpty();
     }
 
     /** Waits at most this long until no queue has an event that a member could take. */

@@ -3,6 +3,8 @@ package io.doudou.data.outbox;
 import io.doudou.broker.Broker;
 import io.doudou.broker.DirectDelivery;
 import io.doudou.broker.DirectDelivery.Member;
+import io.doudou.broker.PublisherAware;
+import io.doudou.system.QueueOfTopic;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -20,6 +22,15 @@ record QueueName(String topic, String name) {
 
     static QueueName of(Member member) {
         return new QueueName(member.topic(), member.queue().orElse(""));
+    }
+
+    /** The queues that the settings of a broker's application name. */
+    static List<QueueName> declaredFor(Broker broker) {
+        return PublisherAware.settingsOf(broker).stream()
+                .flatMap(settings -> QueueOfTopic.in(settings).stream())
+                .map(it -> new QueueName(it.topic(), it.queue()))
+                .distinct()
+                .toList();
     }
 
     /** Its key in the tables: a hash, because a database may ignore the case of names. */

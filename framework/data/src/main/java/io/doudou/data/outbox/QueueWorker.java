@@ -67,6 +67,7 @@ final class QueueWorker {
     /** The last wake-up after which there was nothing to do. */
     private volatile long idleAfter = -1;
 
+    private volatile boolean isClaiming;
     private volatile boolean isClosing;
     private volatile boolean isCancelled;
 
@@ -114,6 +115,17 @@ final class QueueWorker {
         return idleAfter >= wakeUp;
     }
 
+    /** Whether no event is running or due. Begins one that is due, for a clock that has skipped. */
+    boolean hasCaughtUp() {
+        var isDue =
+                table.nextDue().filter(due -> !due.isAfter(ticker.now())).isPresent()
+                        && capacity() > 0;
+        if (isDue) {
+            wake();
+        }
+        return !isDue && !isClaiming && running.isEmpty();
+    }
+
     Endings endings() {
         return endings;
     }
@@ -124,11 +136,16 @@ final class QueueWorker {
 
     /** Running tasks may hold all connections of the pool, while their claims must be renewed. */
     private Duration timedStep() {
-        return timer.time(
-                () ->
-                        running.isEmpty()
-                                ? step()
-                                : Housekeeping.withReserve(table.sql().database(), this::step));
+        isClaiming = true;
+        try {
+            return timer.time(
+                    () ->
+                            running.isEmpty()
+                                    ? step()
+                                    : Housekeeping.withReserve(table.sql().database(), this::step));
+        } finally {
+            isClaiming = false;
+        }
     }
 
     private Duration step() {

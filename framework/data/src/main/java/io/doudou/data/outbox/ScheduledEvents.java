@@ -93,6 +93,18 @@ final class ScheduledEvents implements AutoCloseable {
         loop.wake();
     }
 
+    /** Whether no event is due. Moves one that is, for a clock that has skipped. */
+    boolean hasCaughtUp() {
+        var isDue =
+                refusal.isEmpty()
+                        && first(outbox.owner()).stream()
+                                .anyMatch(row -> !row.due().isAfter(ticker.now()));
+        if (isDue) {
+            wake();
+        }
+        return !isDue;
+    }
+
     private void wakeFor(Instant due) {
         if (due.isBefore(nextLook)) {
             loop.wake();

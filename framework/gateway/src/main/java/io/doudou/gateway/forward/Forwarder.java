@@ -56,7 +56,7 @@ public final class Forwarder implements Fallback {
                         parts.clients().relays(nodes),
                         router,
                         dispatcher.root(),
-                        ServiceHeaders.create(),
+                        ServiceHeaders.create(settings),
                         handshake,
                         parts.server().budget(),
                         Breakpoints.outlast(settings.get(HttpOptions.REQUEST_TIMEOUT)).toNanos(),

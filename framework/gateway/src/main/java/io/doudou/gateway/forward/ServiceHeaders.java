@@ -10,16 +10,21 @@ import io.doudou.http.dispatch.ForwardedMark;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.IdempotencyKey;
 import io.doudou.http.wire.ScopeHeaders;
+import io.doudou.option.Settings;
+import io.doudou.system.SystemOptions;
 
 import java.util.LinkedHashMap;
 import java.util.Random;
+import java.util.Set;
 
 /**
  * Makes the headers that a service gets.
  *
  * @param via names this process in {@code Via}, by which it recognizes a request that comes back
+ * @param key proves to the services of the system that a request comes from their gateway
+ * @param system the names of those services
  */
-record ServiceHeaders(String via) {
+record ServiceHeaders(String via, String key, Set<String> system) {
 
     private static final String VIA = "Via";
 
@@ -27,7 +32,9 @@ record ServiceHeaders(String via) {
     private static final NameSet REPLACED =
             new NameSet(
                     "baggage",
+                    "doudou-gateway-authorization",
                     "doudou-gateway-certificate",
+                    "doudou-service-authorization",
                     "forwarded",
                     "timeout",
                     "traceparent",
@@ -43,8 +50,11 @@ record ServiceHeaders(String via) {
                     "x-request-timeout");
 
     /** Creates the headers of a gateway with a name of its own. */
-    static ServiceHeaders create() {
-        return new ServiceHeaders("1.1 doudou-" + Long.toHexString(new Random().nextLong()));
+    static ServiceHeaders create(Settings settings) {
+        return new ServiceHeaders(
+                "1.1 doudou-" + Long.toHexString(new Random().nextLong()),
+                SystemOptions.gatewayKey(settings),
+                Set.copyOf(SystemOptions.entries(settings, SystemOptions.SERVICES)));
     }
 
     /**
@@ -82,6 +92,9 @@ record ServiceHeaders(String via) {
             headers.add("X-Forwarded-Prefix", prefix);
         }
         headers.add(VIA, via);
+        if (!key.isEmpty() && destination.keepsHost() && system.contains(destination.service())) {
+            headers.add(SystemOptions.GATEWAY_HEADER, key);
+        }
         if (!destination.mark().isEmpty()) {
             ForwardedMark.write(destination.mark(), headers);
         }

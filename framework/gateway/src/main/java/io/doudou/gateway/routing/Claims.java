@@ -21,6 +21,10 @@ import java.util.function.BiPredicate;
  * talking to each other. A gateway remembers it beyond that node's end; one that starts later sees
  * only the nodes that still run.
  *
+ * <p>The services of the gateway's own system come before all others. Among them, age decides only
+ * between equal routes, which one is handing to another. Where routes merely overlap, the one with
+ * the first fixed segment gets the request, as within one service.
+ *
  * <p>A service without nodes keeps its routes for {@link #HOLD}. After that they yield to any other
  * service, and otherwise answer with 503 until {@link #MEMORY} has passed.
  */
@@ -36,6 +40,7 @@ final class Claims {
                     .thenComparing(claim -> claim.key().method());
 
     private final List<Prefix> prefixes;
+    private final Set<String> system;
     private final BiPredicate<String, String> isOwn;
     private Map<Claim.Key, Claim> known = Map.of();
     private final Map<Claim.Key, Long> vacantSinceNanos = new HashMap<>();
@@ -55,7 +60,8 @@ final class Claims {
     /**
      * @param isOwn whether the gateway itself serves a verb at a path
      */
-    Claims(List<Prefix> prefixes, BiPredicate<String, String> isOwn) {
+    Claims(List<Prefix> prefixes, Set<String> system, BiPredicate<String, String> isOwn) {
+        this.system = system;
         this.prefixes = prefixes;
         this.isOwn = isOwn;
     }
@@ -142,6 +148,8 @@ final class Claims {
         abandoned.removeIf(key -> !isVacantFor(key, HOLD, nowNanos));
         var order =
                 Comparator.<Claim, Boolean>comparing(claim -> abandoned.contains(claim.key()))
+                        .thenComparing(claim -> !isOfSystem(claim))
+                        .thenComparing(claim -> isOfSystem(claim) && claim.members().isEmpty())
                         .thenComparing(OLDEST_FIRST);
         var lanes = new HashMap<Lane, List<Claim>>();
         var granted = new ArrayList<Claim>();
@@ -183,12 +191,27 @@ final class Claims {
                                                 prefix.service()));
     }
 
-    private static Optional<String> rival(Claim claim, List<Claim> earlier, boolean yields) {
+    private boolean isOfSystem(Claim claim) {
+        return system.contains(claim.key().service());
+    }
+
+    private boolean competes(Claim claim, Claim other, boolean yields) {
         var shape = claim.key().shape();
+        var others = other.key().shape();
+        if (yields) {
+            return shape.overlaps(others);
+        }
+        return isOfSystem(claim) ? shape.equals(others) : shape.shadows(others);
+    }
+
+    private Optional<String> rival(Claim claim, List<Claim> earlier, boolean yields) {
         for (var other : earlier) {
-            var others = other.key().shape();
-            if ((yields ? shape.overlaps(others) : shape.shadows(others))
+            if (competes(claim, other, yields)
                     && !other.key().service().equals(claim.key().service())) {
+                if (isOfSystem(other) && !isOfSystem(claim)) {
+                    return Optional.of(
+                            other.text() + " belongs to the gateway's system; change the path");
+                }
                 return Optional.of(
                         other.text()
                                 + " was there first; change a path, or give one service a root"

@@ -67,7 +67,7 @@ public final class GatewayRoutes implements AutoCloseable {
         this.follower = new RegistryFollower(registry, workers, ticker, changes::release);
         var descriptions = new Descriptions(source, workers, ticker, changes::release);
         this.members = new Members(registry, descriptions, settings);
-        this.claims = new Claims(settings.prefixes(), isOwn);
+        this.claims = new Claims(settings.prefixes(), settings.system(), isOwn);
         this.nodes = new RoutedNodes(registry);
         var empty = new RouteTable(List.of(), List.of(), dice);
         this.state = new State(empty, List.of(), List.of(), false, false);

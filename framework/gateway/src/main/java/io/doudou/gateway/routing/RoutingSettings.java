@@ -8,6 +8,7 @@ import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
 import io.doudou.release.StricterRule;
+import io.doudou.system.SystemOptions;
 
 import java.util.HashMap;
 import java.util.List;
@@ -20,11 +21,13 @@ import java.util.stream.Stream;
  * The settings of the gateway's routes, read and checked.
  *
  * @param services the only ones that may announce routes; empty for all
+ * @param system the services of the gateway's own system
  * @param fixed the addresses of named services that are not found in the registry
  * @param lacksMetadata whether the registry cannot say which nodes have public routes
  */
 record RoutingSettings(
         Set<String> services,
+        Set<String> system,
         List<Prefix> prefixes,
         List<VersionRule> versions,
         Map<String, Registry> fixed,
@@ -58,6 +61,7 @@ record RoutingSettings(
         }
         return new RoutingSettings(
                 services,
+                Set.copyOf(SystemOptions.entries(settings, SystemOptions.SERVICES)),
                 prefixes,
                 versions,
                 Map.copyOf(fixed),

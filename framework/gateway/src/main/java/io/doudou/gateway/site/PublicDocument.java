@@ -7,6 +7,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.management.openapi.LoginDocument;
 import io.doudou.management.openapi.OpenApiMerge;
+import io.doudou.system.SystemOptions;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -26,13 +27,15 @@ public record PublicDocument(String version, Function<PublicService, List<Json>>
             new PublicDocument("3.1.0", PublicService::documents31);
 
     public Json of(List<PublicService> services, LoginRelay login) {
+        var isOfSystem = !login.settings().get(SystemOptions.SERVICES).isBlank();
         var logins = new LoginDocument(login.logins());
         var parts = new ArrayList<OpenApiMerge.Part>();
         for (var service : services) {
             var routes = rules(service, login);
             for (var document : documents.apply(service)) {
                 if (!document.at("paths").members().isEmpty()) {
-                    parts.add(new OpenApiMerge.Part(service.name(), logins.of(document, routes)));
+                    var part = new OpenApiMerge.Part(service.name(), logins.of(document, routes));
+                    parts.add(isOfSystem ? OpenApiMerge.qualified(part) : part);
                 }
             }
         }

@@ -11,11 +11,13 @@ import org.junit.jupiter.params.provider.CsvSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** The service that was first keeps all requests that its routes match. */
 class ClaimsTest {
 
-    private final Claims claims = new Claims(Prefix.parse("/pay=payments"), (_, _) -> false);
+    private final Claims claims =
+            new Claims(Prefix.parse("/pay=payments"), Set.of(), (_, _) -> false);
 
     @ParameterizedTest
     @CsvSource({
@@ -57,7 +59,7 @@ class ClaimsTest {
         assertThat(claims.update(before, 0).conflicts().getFirst()).doesNotContain("disagree");
         assertThat(claims.update(replaced, 0).conflicts().getFirst())
                 .contains("one that starts now sends these requests to a,");
-        assertThat(owners(new Claims(List.of(), (_, _) -> false).update(replaced, 0)))
+        assertThat(owners(new Claims(List.of(), Set.of(), (_, _) -> false).update(replaced, 0)))
                 .containsExactly("a");
     }
 
@@ -82,6 +84,47 @@ class ClaimsTest {
                 .containsExactly("GET /x of a", "GET /y of z");
         assertThat(owners(after(Claims.MEMORY, rival))).containsExactly("a");
         assertThat(claims.isExpiring()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 2", "2, 1"})
+    void overlappingRoutesOfTheSystemAreGrantedInAnyOrderOfStarts(long first, long second) {
+        var groups =
+                Map.of(
+                        "a",
+                        group("a", first, "GET /x/{id}"),
+                        "z",
+                        group("z", second, "GET /x/export"));
+
+        var grants = ofSystem("a", "z").update(groups, 0);
+
+        assertThat(owners(grants)).containsExactlyInAnyOrder("a", "z");
+        assertThat(grants.conflicts()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"GET /x/{key}", "GET /x/export"})
+    void anOlderServiceOutsideTheSystemTakesNoRouteOfIt(String route) {
+        var groups = Map.of("a", group("a", 1, route), "z", group("z", 2, "GET /x/{id}"));
+
+        var grants = ofSystem("z").update(groups, 0);
+
+        assertThat(owners(grants)).containsExactly("z");
+        assertThat(grants.conflicts()).singleElement().asString().contains("the gateway's system");
+    }
+
+    @Test
+    void aRouteMovesWithinTheSystemWithoutAGap() {
+        var system = ofSystem("a", "z");
+        var heir = group("a", 2, "GET /x");
+
+        assertThat(owners(system.update(Map.of("z", group("z", 1, "GET /x"), "a", heir), 0)))
+                .containsExactly("z");
+        assertThat(owners(system.update(Map.of("a", heir), 0))).containsExactly("a");
+    }
+
+    private static Claims ofSystem(String... services) {
+        return new Claims(List.of(), Set.of(services), (_, _) -> false);
     }
 
     private Claims.Grants after(Duration time, Map<String, Members.Group> groups) {

@@ -80,6 +80,11 @@ public final class CallFilters {
                 : TracedAttempt.run(recorder, attempt, null, _ -> chain.run());
     }
 
+    /** Makes the only attempt of a call to another application of this process. */
+    public NodeResponse runInProcess(Attempt attempt, Function<Outgoing, NodeResponse> send) {
+        return new Chain(attempt, send).run();
+    }
+
     /** Makes an attempt of a gateway: it is traced, but passes no filter of the program. */
     NodeResponse relay(
             String service,

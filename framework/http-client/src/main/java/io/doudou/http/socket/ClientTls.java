@@ -1,8 +1,9 @@
 package io.doudou.http.socket;
 
 import io.doudou.http.ClientOptions;
-import io.doudou.option.Option;
 import io.doudou.option.Settings;
+import io.doudou.outgoing.TlsContexts;
+import io.doudou.release.StricterRule;
 import io.netty.handler.codec.http2.Http2SecurityUtil;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.ApplicationProtocolConfig.Protocol;
@@ -17,7 +18,6 @@ import io.netty.handler.ssl.SupportedCipherSuiteFilter;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.File;
 import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -44,20 +44,42 @@ public final class ClientTls {
     /** The node's certificate must be for its name (RFC 2818, 3.1). */
     private static final String IDENTIFICATION = "HTTPS";
 
-    private final NamedFile trustedCertificates;
-    private final NamedFile certificate;
-    private final NamedFile key;
+    private final Settings settings;
+    private final String trustedCertificates;
+    private final String certificate;
+    private final String key;
 
     // Guarded by this. Built lazily and when a file was replaced, because reading certificates is
     // slow.
     private @Nullable SslContext context;
     private List<FileTime> writtenAt = List.of();
 
-    /** Takes the names of the PEM files from the settings; the files are read when needed. */
+    /**
+     * Takes the names of the PEM files from the settings. They are read when needed, but at once if
+     * the client has a certificate.
+     *
+     * @throws IllegalArgumentException if that cannot be used
+     */
     public ClientTls(Settings settings) {
-        this.trustedCertificates = NamedFile.of(settings, ClientOptions.TRUST);
-        this.certificate = NamedFile.of(settings, ClientOptions.OWN_CERTIFICATE);
-        this.key = NamedFile.of(settings, ClientOptions.OWN_KEY);
+        this.trustedCertificates = settings.get(ClientOptions.TRUST);
+        this.certificate = settings.get(ClientOptions.OWN_CERTIFICATE);
+        this.key = settings.get(ClientOptions.OWN_KEY);
+        this.settings = settings;
+        if (!certificate.isEmpty()) {
+            checkCertificate();
+        }
+    }
+
+    /** Otherwise the node would be ready, and all its calls would fail. */
+    private void checkCertificate() {
+        try {
+            var _ = new TlsContexts(settings, ClientOptions.OWN_CERTIFICATE, ClientOptions.OWN_KEY);
+        } catch (IllegalArgumentException unusable) {
+            if (StricterRule.CLIENT_CERTIFICATES.binds(settings)) {
+                throw unusable;
+            }
+            LOG.log(Level.WARNING, "calls over TLS will fail: " + unusable.getMessage());
+        }
     }
 
     /**
@@ -86,9 +108,9 @@ public final class ClientTls {
         return known;
     }
 
-    private static FileTime writtenAt(NamedFile file) {
+    private static FileTime writtenAt(String file) {
         try {
-            return file.isMissing() ? NEVER : Files.getLastModifiedTime(Path.of(file.path()));
+            return file.isEmpty() ? NEVER : Files.getLastModifiedTime(Path.of(file));
         } catch (IOException unreadable) {
             return NEVER;
         }
@@ -129,54 +151,13 @@ public final class ClientTls {
                         .ciphers(Http2SecurityUtil.CIPHERS, SupportedCipherSuiteFilter.INSTANCE)
                         .endpointIdentificationAlgorithm(IDENTIFICATION)
                         .applicationProtocolConfig(protocols);
-        if (!certificate.isMissing()) {
-            addCertificate(builder);
-        }
         try {
-            return trustedCertificates.isMissing()
-                    ? builder.build()
-                    : builder.trustManager(new File(trustedCertificates.path())).build();
-        } catch (IOException | IllegalArgumentException unreadable) {
-            throw new IOException(
-                    trustedCertificates.setting()
-                            + " is \""
-                            + trustedCertificates.path()
-                            + "\", but it must be a PEM file with certificates: "
-                            + unreadable.getMessage(),
-                    unreadable);
-        }
-    }
-
-    private void addCertificate(SslContextBuilder builder) throws IOException {
-        try {
-            builder.keyManager(new File(certificate.path()), new File(key.path()));
+            var contexts =
+                    new TlsContexts(settings, ClientOptions.OWN_CERTIFICATE, ClientOptions.OWN_KEY);
+            contexts.ownCertificate().ifPresent(builder::keyManager);
+            return builder.trustManager(contexts.trustInServices()).build();
         } catch (IllegalArgumentException unusable) {
-            throw new IOException(
-                    "%s is \"%s\" and %s is \"%s\", but both must be PEM files that belong together: %s"
-                            .formatted(
-                                    certificate.setting(),
-                                    certificate.path(),
-                                    key.setting(),
-                                    key.path(),
-                                    unusable.getMessage()),
-                    unusable);
-        }
-    }
-
-    /**
-     * A file that a setting names.
-     *
-     * @param setting its key, for messages
-     * @param path empty when there is none
-     */
-    private record NamedFile(String setting, String path) {
-
-        static NamedFile of(Settings settings, Option<String> setting) {
-            return new NamedFile(setting.key(), settings.get(setting));
-        }
-
-        boolean isMissing() {
-            return path.isEmpty();
+            throw new IOException(unusable.getMessage(), unusable);
         }
     }
 }

@@ -17,6 +17,8 @@ import io.doudou.http.filter.RateLimit;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
+import org.jspecify.annotations.Nullable;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Instant;
@@ -41,6 +43,7 @@ public final class Admission {
     private final List<Authenticator> authenticators;
     private final Ticker ticker;
     private final RateLimits limits;
+    private final @Nullable ServiceCallers services;
     private final String challenge;
     private final LongAdder unauthenticated = new LongAdder();
     private final LongAdder denied = new LongAdder();
@@ -48,7 +51,7 @@ public final class Admission {
 
     /** Has no logins and no rate limits. Routes that need a login refuse all remote callers. */
     public static Admission open() {
-        return new Admission(List.of(), RateLimits.NONE, Ticker.system());
+        return new Admission(List.of(), RateLimits.NONE, null, Ticker.system());
     }
 
     /**
@@ -59,10 +62,20 @@ public final class Admission {
      */
     public static Admission of(
             List<Authenticator> authenticators, Settings settings, Ticker ticker) {
-        return new Admission(authenticators, RateLimits.of(settings, ticker), ticker);
+        return new Admission(authenticators, RateLimits.of(settings, ticker), null, ticker);
     }
 
-    private Admission(List<Authenticator> authenticators, RateLimits limits, Ticker ticker) {
+    /** Returns a copy that also admits programs by their identity. */
+    public Admission with(ServiceCallers programs) {
+        return new Admission(authenticators, limits, programs, ticker);
+    }
+
+    private Admission(
+            List<Authenticator> authenticators,
+            RateLimits limits,
+            @Nullable ServiceCallers services,
+            Ticker ticker) {
+        this.services = services;
         this.authenticators = List.copyOf(authenticators);
         this.limits = limits;
         this.ticker = ticker;
@@ -182,15 +195,24 @@ public final class Admission {
         var scope = CallScope.current();
         Caller caller;
         try {
-            caller = caller(access, request).orElse(scope.caller());
-            if (!access.allows(caller)) {
-                throw refused(caller, access, request);
-            }
+            var inherited =
+                    services == null ? scope.caller() : services.inherited(scope.caller(), access);
+            var loggedIn = caller(access, request).orElse(inherited);
+            caller =
+                    access.allows(loggedIn)
+                            ? loggedIn
+                            : programOrRefusal(loggedIn, access, request);
         } catch (Fault refusal) {
             return redirectToLogin(refusal, request);
         }
         AdmittedCaller.record(caller, request);
         return scope.with(caller).call(() -> handle(route, request, next, caller.expiry()));
+    }
+
+    private Caller programOrRefusal(Caller caller, Access access, Request request) {
+        return Optional.ofNullable(services)
+                .flatMap(it -> it.admitted(access, request))
+                .orElseThrow(() -> refused(caller, access, request));
     }
 
     private Response handle(Route route, Request request, Handler next, Optional<Instant> expiry)
@@ -222,7 +244,7 @@ public final class Admission {
             for (var authenticator : authenticators) {
                 var caller = authenticator.authenticate(request);
                 if (caller.isPresent()) {
-                    return caller;
+                    return services == null ? caller : caller.map(services::checked);
                 }
             }
             var expiry = Caller.current().expiry();

@@ -1,14 +1,20 @@
 package io.doudou.http.filter;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.http.FieldList;
 import io.doudou.http.Filter;
 import io.doudou.http.Handler;
 import io.doudou.http.Headers;
+import io.doudou.http.HttpOptions;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.text.AddressRanges;
 import io.doudou.http.text.HeaderNames;
+import io.doudou.option.Settings;
+import io.doudou.system.SystemOptions;
 
+import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -21,14 +27,26 @@ import java.util.regex.Pattern;
  * could forge these headers.
  *
  * @param trusted see {@code HttpOptions.TRUSTED_PROXIES}
+ * @param gatewayKey the secret by which the system's gateway is known at any address; may be empty
  */
-public record ProxyHeaders(AddressRanges trusted) implements Filter {
+public record ProxyHeaders(AddressRanges trusted, String gatewayKey) implements Filter {
 
     /**
      * Allows no two slashes at the beginning, which would name another host. Possessive, because
      * backtracking takes stack for each segment.
      */
     private static final Pattern PATH = Pattern.compile("(?:/[\\w.~%-]+)*+/?");
+
+    public static ProxyHeaders of(Settings settings) {
+        return new ProxyHeaders(
+                AddressRanges.of(settings.get(HttpOptions.TRUSTED_PROXIES)),
+                SystemOptions.gatewayKey(settings));
+    }
+
+    /** Whether no peer is trusted. */
+    public boolean isOff() {
+        return trusted.isEmpty() && gatewayKey.isEmpty();
+    }
 
     @Override
     public Response filter(Request request, Handler next) throws Exception {
@@ -37,7 +55,17 @@ public record ProxyHeaders(AddressRanges trusted) implements Filter {
 
     /** The request as the client sent it; unchanged unless it came from a trusted proxy. */
     public Request restored(Request request) {
-        return trusted.contains(request.remoteAddress()) ? originalRequest(request) : request;
+        return isFromGateway(request)
+                        || (!trusted.isEmpty() && trusted.contains(request.remoteAddress()))
+                ? originalRequest(request)
+                : request;
+    }
+
+    private boolean isFromGateway(Request request) {
+        var sent = FieldList.of(request.headers()).get(SystemOptions.GATEWAY_HEADER);
+        return sent != null
+                && !gatewayKey.isEmpty()
+                && MessageDigest.isEqual(sent.getBytes(UTF_8), gatewayKey.getBytes(UTF_8));
     }
 
     /** The request as the client sent it to the first of our proxies. */
@@ -108,11 +136,12 @@ public record ProxyHeaders(AddressRanges trusted) implements Filter {
         var forwarded = list(request, "X-Forwarded-Host");
         // Azure's name for it.
         var values = forwarded.isEmpty() ? list(request, "X-Original-Host") : forwarded;
-        if (values.isEmpty() || !isHost(nth(values, proxies))) {
-            return request.headers();
-        }
         var headers = FieldList.of(request.headers()).copy();
-        headers.set(HeaderNames.HOST, nth(values, proxies));
+        // A handler may show its headers to the client.
+        headers.remove(SystemOptions.GATEWAY_HEADER);
+        if (!values.isEmpty() && isHost(nth(values, proxies))) {
+            headers.set(HeaderNames.HOST, nth(values, proxies));
+        }
         return headers;
     }
 

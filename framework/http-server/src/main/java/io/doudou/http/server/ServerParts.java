@@ -22,7 +22,6 @@ import io.doudou.http.filter.UploadFilter;
 import io.doudou.http.inbound.HttpLimits;
 import io.doudou.http.loop.HandlerThreads;
 import io.doudou.http.memory.MemoryBudget;
-import io.doudou.http.text.AddressRanges;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
 import io.doudou.time.Breakpoints;
@@ -167,9 +166,9 @@ public record ServerParts(
     private static List<Filter> builtIn(
             Settings settings, AccessLog log, Scope scope, MemoryBudget budget) {
         var filters = new ArrayList<Filter>();
-        var proxies = AddressRanges.of(settings.get(HttpOptions.TRUSTED_PROXIES));
-        if (!proxies.isEmpty()) {
-            filters.add(new ProxyHeaders(proxies));
+        var proxies = ProxyHeaders.of(settings);
+        if (!proxies.isOff()) {
+            filters.add(proxies);
         }
         if (settings.get(HttpOptions.ACCESS_LOG)) {
             filters.add(log);

@@ -22,6 +22,7 @@ public final class OpenApiMerge {
 
     private static final Json VERSION_DEFAULT = new Json.Text("3.0.3");
 
+    private static final String SCHEMAS = "schemas";
     private static final String SCHEMES = "securitySchemes";
     private static final String SECURITY = "security";
     private static final Pattern VARIABLE = Pattern.compile("\\{([^}]*)}");
@@ -45,6 +46,50 @@ public final class OpenApiMerge {
         var merge = new OpenApiMerge();
         parts.forEach(merge::add);
         return merge.document(parts);
+    }
+
+    /**
+     * A document whose schemas and operations begin with the name of its service. Their names then
+     * stay as they are, whichever documents it is merged with.
+     */
+    public static Part qualified(Part part) {
+        var schemas = part.document().at("components", SCHEMAS);
+        var problem = schemas.has("Problem.Document") ? "Problem.Document" : "Problem";
+        var renamed = new HashMap<String, String>();
+        for (var name : schemas.members().keySet()) {
+            if (!name.equals(problem)) {
+                renamed.put(
+                        reference(SCHEMAS, name),
+                        reference(SCHEMAS, prefixed(name, part, _ -> false)));
+            }
+        }
+        var document = withRefs(part.document(), renamed).copy();
+        var named = Json.object();
+        document.at("components", SCHEMAS)
+                .members()
+                .forEach((name, each) -> named.put(newName(SCHEMAS, name, renamed), each));
+        var paths = Json.object();
+        document.at("paths")
+                .members()
+                .forEach((path, item) -> paths.put(path, withQualifiedIds(item, part)));
+        document.put("components", document.at("components").copy().put(SCHEMAS, named));
+        return new Part(part.service(), document.put("paths", paths));
+    }
+
+    private static Json withQualifiedIds(Json item, Part part) {
+        var copy = item.copy();
+        for (var operation : item.members().entrySet()) {
+            var id = operation.getValue().at("operationId");
+            if (!id.isNull()) {
+                copy.put(
+                        operation.getKey(),
+                        operation
+                                .getValue()
+                                .copy()
+                                .put("operationId", prefixed(id.text(), part, _ -> false)));
+            }
+        }
+        return copy;
     }
 
     private Json document(List<Part> parts) {

@@ -1,11 +1,11 @@
 package io.doudou.cli.change;
 
 import io.doudou.cli.project.ModuleContract;
-import io.doudou.cli.project.NamesInCode;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Service;
 import io.doudou.contract.Contract;
 import io.doudou.contract.Section;
+import io.doudou.system.NamesInCode;
 
 import java.io.IOException;
 import java.lang.classfile.ClassFile;

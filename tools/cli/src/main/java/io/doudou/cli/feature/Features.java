@@ -2,6 +2,8 @@ package io.doudou.cli.feature;
 
 import static io.doudou.cli.feature.Library.module;
 
+import io.doudou.system.LocalPostgres;
+
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -206,6 +208,26 @@ public final class Features {
                                     Library.of("org.assertj:assertj-core").in("test")));
 
     private Features() {}
+
+    /** Adds one library, and nothing else. */
+    public static Feature of(Library library) {
+        return Feature.of(library.toString(), "a library", "guides/libraries.md").needs(library);
+    }
+
+    /** PostgreSQL on the server that the commands and tests run themselves. */
+    public static Feature localPostgres() {
+        return data("postgresql postgres", "tables in PostgreSQL")
+                .needs(
+                        POSTGRESQL,
+                        FLYWAY_POSTGRESQL.onlyWith(FLYWAY),
+                        module("postgres").in("test"))
+                .sets("GDD_DB_URL=" + LocalPostgres.URL + "PROJECT")
+                .then(
+                        "doudou run, doudou ddl and TestSystem start a PostgreSQL of their own;"
+                                + " install nothing.",
+                        "Rows of an earlier H2 file are not copied. For another server, change"
+                                + " GDD_DB_URL in .env.");
+    }
 
     /** The feature with this name, in any case. */
     public static Optional<Feature> named(String name) {

@@ -32,13 +32,15 @@ public final class DeployedService {
      * @param replacedSecrets the keys whose values in the cluster are replaced
      * @param takesOver whether objects of other owners become those of this service
      * @param keepsEdits whether settings that were added by hand stay
+     * @param system that of the service, if its settings are derived
      */
     public record Request(
             Path project,
             Map<String, String> environment,
             Set<String> replacedSecrets,
             boolean takesOver,
-            boolean keepsEdits) {}
+            boolean keepsEdits,
+            Optional<DeployedSystem> system) {}
 
     /**
      * @param service the name of its ConfigMap and Secret
@@ -72,8 +74,9 @@ public final class DeployedService {
      */
     public void deploy(Request request, Ticker ticker, Duration timeout)
             throws InterruptedException {
-        var plan = checkedPlan(request);
-        var secrets = secrets(request);
+        var keys = keys(request);
+        var plan = checkedPlan(request, keys);
+        var secrets = secrets(request, keys);
         var changes = secrets.changes(plan.existing());
         var hasChanged =
                 new Reconciliation(plan, false, kubectl, terminal)
@@ -94,16 +97,38 @@ public final class DeployedService {
 
     /** Shows what {@link #deploy} would change, and changes nothing. */
     public void showDifference(Request request) {
-        var plan = checkedPlan(request);
-        var changes = secrets(request).changes(plan.existing());
+        var keys = keys(request);
+        var plan = checkedPlan(request, keys);
+        var changes = secrets(request, keys).changes(plan.existing());
         changes.forEach(change -> terminal.line("New: " + change));
         if (!new Reconciliation(plan, false, kubectl, terminal).show() && changes.isEmpty()) {
             terminal.line("The cluster matches the file.");
         }
     }
 
-    private Plan checkedPlan(Request request) {
-        var plan = plan(request.keepsEdits() ? KeptEdits.ALL : KeptEdits.NONE);
+    private Optional<StoredKeys> keys(Request request) {
+        return request.system().map(it -> StoredKeys.read(it.keysName(), kubectl));
+    }
+
+    private Plan checkedPlan(Request request, Optional<StoredKeys> keys) {
+        var namespace = kubectl.target().namespace();
+        var objects =
+                request.system()
+                        .flatMap(
+                                system ->
+                                        keys.map(
+                                                it ->
+                                                        system.objects(
+                                                                file,
+                                                                PodSettings.ofProfile(
+                                                                        request.project(),
+                                                                        request.environment()),
+                                                                it.keys(),
+                                                                namespace)));
+        var plan =
+                plan(
+                        objects.orElse(file.objects()),
+                        request.keepsEdits() ? KeptEdits.ALL : KeptEdits.NONE);
         if (!request.takesOver()) {
             plan.requireOwn();
             plan.requireNoInheritedEdits();
@@ -112,19 +137,19 @@ public final class DeployedService {
     }
 
     private Plan plan() {
-        return plan(KeptEdits.AS_BEFORE);
+        return plan(file.objects(), KeptEdits.AS_BEFORE);
     }
 
-    private Plan plan(KeptEdits kept) {
+    private Plan plan(List<KubeObject> objects, KeptEdits kept) {
         return new Plan(
-                file.objects(), History.read(ownership.owner(), kubectl), ownership, kept, kubectl);
+                objects, History.read(ownership.owner(), kubectl), ownership, kept, kubectl);
     }
 
-    private PodSecrets secrets(Request request) {
+    private PodSecrets secrets(Request request, Optional<StoredKeys> keys) {
         var settings = new PodSettings(request.project(), request.environment());
         settings.requireProfile();
         return new PodSecrets(
-                file.path(), service, settings, request.replacedSecrets(), kubectl, terminal);
+                file.path(), service, settings, request.replacedSecrets(), keys, kubectl, terminal);
     }
 
     /**

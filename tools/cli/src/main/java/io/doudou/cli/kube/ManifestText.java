@@ -70,6 +70,10 @@ final class ManifestText {
         values.put("root-path", settings.rootPath());
         var grace = PodSettings.STOP_DELAY.plus(settings.grace()).plus(EXIT_TIME).plus(MARGIN);
         values.put("grace", String.valueOf(grace.toSeconds()));
+        boolean hasTls = settings.hasMountedTls();
+        values.put("scheme", hasTls ? "\n          scheme: HTTPS" : "");
+        values.put("tls-mount", hasTls ? "\n" + indented(8, render("tls-mount.yaml")) : "");
+        values.put("tls-volume", hasTls ? "\n" + indented(4, render("tls-volume.yaml")) : "");
         values.put("replicas", isGateway ? "2" : "1");
         values.put("budget", render("budget.yaml"));
     }
@@ -129,14 +133,15 @@ final class ManifestText {
                 Stream.of("GDD_BROKER", "MICRO_BROKER")
                         .map(settings::value)
                         .anyMatch("http"::equals);
+        var callers = hasEvents && !isGateway ? "near-callers.yaml" : "all-callers.yaml";
         values.put(
                 "callers",
                 indented(
                         4,
                         render(
-                                hasEvents && !isGateway
-                                        ? "near-callers.yaml"
-                                        : "all-callers.yaml")));
+                                !isGateway && settings.isBehindGateway()
+                                        ? "system-callers.yaml"
+                                        : callers)));
         values.put("gossip-rule", isCluster ? "\n" + indented(4, render("gossip-rule.yaml")) : "");
         return render("network.yaml");
     }

@@ -42,6 +42,7 @@ final class PodSecrets {
     private final PodSettings settings;
     private final Set<String> replaced;
     private final ManifestSettings manifest;
+    private final Optional<StoredKeys> system;
     private final Kubectl kubectl;
     private final Terminal terminal;
 
@@ -92,8 +93,10 @@ final class PodSecrets {
             String service,
             PodSettings settings,
             Set<String> replaced,
+            Optional<StoredKeys> system,
             Kubectl kubectl,
             Terminal terminal) {
+        this.system = system;
         this.file = file;
         this.service = service;
         this.settings = settings;
@@ -119,6 +122,7 @@ final class PodSecrets {
         protections.require(service, own::has);
         warnOfProtections(protections, own);
         var changes = new ArrayList<Change>();
+        system.flatMap(StoredKeys::change).ifPresent(changes::add);
         if (!own.values().isEmpty() || (own.isNew() && manifest.requiresSecret(service))) {
             changes.add(own);
         }
@@ -266,6 +270,11 @@ final class PodSecrets {
         }
         if (!settings.isUnusable(key)) {
             secret.values().put(key, settings.value(key));
+        } else if (key.equals(PodSettings.MANAGE_PASS)
+                && system.isPresent()
+                && !replaced.contains(key)) {
+            // One for all, so that one job of Prometheus can scrape the system.
+            secret.values().put(key, system.get().keys().secret("management"));
         } else if (GENERATED.contains(key) && !(key.equals(KEY) && secret.name().equals(service))) {
             var bytes = new byte[GENERATED_BYTES];
             new SecureRandom().nextBytes(bytes);

@@ -1,7 +1,9 @@
 package io.doudou.cli.kube;
 
+import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Project;
+import io.doudou.cli.project.Repository;
 import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.scaffold.ExampleLogins;
 import io.doudou.option.Option;
@@ -36,6 +38,12 @@ final class PodSettings {
     /** The suffix of a setting that names the file with a secret. */
     static final String FILE = "_FILE";
 
+    /**
+     * Where pods have the files of the Secret NAME-tls, with the names that cert-manager gives
+     * them.
+     */
+    static final String TLS_FOLDER = "/tls/";
+
     private static final int PORT = 6060;
     private static final int MANAGE_PORT = 6061;
 
@@ -50,7 +58,7 @@ final class PodSettings {
     /** A loopback address, or a database in a file or in memory. */
     private static final Pattern LOCAL =
             Pattern.compile(
-                    "(?i)(.*[^a-z0-9.-])?(localhost|127\\.\\d+\\.\\d+\\.\\d+|\\[?::1]?|0\\.0\\.0\\.0)"
+                    "(?i)(.*[^a-z0-9.-])?((?:doudou\\.)?localhost|127\\.\\d+\\.\\d+\\.\\d+|\\[?::1]?|0\\.0\\.0\\.0)"
                         + "([^a-z0-9.-].*)?|jdbc:(h2|sqlite):.*");
 
     /** Settings that the manifests set themselves, or that are useless in a container. */
@@ -97,7 +105,7 @@ final class PodSettings {
         this.settings = Failure.ifInvalid(() -> Settings.load(new String[0], environment, project));
         for (var name : names()) {
             var value = value(name);
-            if (!value.isEmpty() && !MACHINE_SETTINGS.contains(name)) {
+            if (!value.isEmpty() && (!MACHINE_SETTINGS.contains(name) || isMountedTls(name))) {
                 classify(name, value);
             }
         }
@@ -108,6 +116,28 @@ final class PodSettings {
         var key = Settings.ENVIRONMENT.key();
         var profile = environment.getOrDefault(key, "");
         return new PodSettings(project, profile.isEmpty() ? Map.of() : Map.of(key, profile));
+    }
+
+    private boolean isMountedTls(String name) {
+        return name.startsWith("GDD_HTTP_TLS_") && value(name).startsWith(TLS_FOLDER);
+    }
+
+    /** Whether the pods serve with the certificate in {@link #TLS_FOLDER}. */
+    boolean hasMountedTls() {
+        return isMountedTls("GDD_HTTP_TLS_CERTIFICATE");
+    }
+
+    /**
+     * Whether {@code svc deploy} admits the service's callers, of which the system's gateway is the
+     * only way in.
+     */
+    boolean isBehindGateway() {
+        var system =
+                SystemFolder.around(project)
+                        .filter(BuiltSystem::hasModel)
+                        .map(it -> Repository.in(it.root()));
+        return system.filter(it -> it.whole().modules().stream().anyMatch(it::isGateway))
+                .isPresent();
     }
 
     private Set<String> names() {

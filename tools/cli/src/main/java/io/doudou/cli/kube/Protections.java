@@ -243,6 +243,9 @@ final class Protections {
         lines.add(optOut());
         if (missing.contains(CERTIFICATE)) {
             lines.add(
+                    "  A first push mounts the Secret NAME-tls if the profile has"
+                            + " GDD_HTTP_TLS_CERTIFICATE=/tls/tls.crt.");
+            lines.add(
                     "  To mount a certificate, leave it empty for the first push, and run: kubectl"
                             + " create secret tls NAME --cert=FILE --key=FILE");
             lines.add(

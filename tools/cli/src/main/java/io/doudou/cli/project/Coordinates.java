@@ -59,6 +59,19 @@ public record Coordinates(
                 requireNonNullElse(match.group(5), "jar"));
     }
 
+    /**
+     * Parses coordinates from a command line.
+     *
+     * @throws Failure if they are not valid
+     */
+    public static Coordinates ofArgument(String text) {
+        if (!SYNTAX.matcher(text).matches()) {
+            throw Failure.usageError(
+                    "'" + text + "' names no library; write GROUP:ARTIFACT:VERSION");
+        }
+        return of(text, "");
+    }
+
     /** A module of Doudou, by its name without {@code doudou-}. */
     public static Coordinates ofModule(String name) {
         return new Coordinates("io.doudou", "doudou-" + name, "", "", "jar");

@@ -3,11 +3,13 @@ package io.doudou.cli.project;
 import io.doudou.contract.Break;
 import io.doudou.contract.Changes;
 import io.doudou.contract.Contract;
+import io.doudou.contract.MovedRoute;
 import io.doudou.contract.NameComparison;
 import io.doudou.contract.StoredName;
 import io.doudou.release.CompiledDefaults;
 import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
+import io.doudou.system.NamesInCode;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -156,7 +158,37 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
 
     /** Releases the current contract, and lists its breaks as accepted. */
     public void write() {
-        write(next().text());
+        write(List.of());
+    }
+
+    /** As above, and notes the routes that other services have taken over. */
+    public void write(List<MovedRoute> moved) {
+        var next = next();
+        var notes =
+                Stream.concat(next.ordered().stream(), moved.stream().map(MovedRoute::summary))
+                        .toList();
+        write(
+                new Contract(
+                                next.sections(),
+                                next.format(),
+                                next.isHttpOnly(),
+                                next.accepted(),
+                                notes,
+                                next.names())
+                        .text());
+    }
+
+    /** Its public routes that one of these modules has now, and that would be breaks otherwise. */
+    public List<MovedRoute> movedTo(List<ModuleContract> all) {
+        var names = breaks().stream().filter(Break::isRemoval).map(Break::name).toList();
+        return MovedRoute.find(
+                        released,
+                        current,
+                        all.stream().map(ModuleContract::current).toList(),
+                        LocalDate.now(ZoneOffset.UTC))
+                .stream()
+                .filter(it -> names.contains(it.name()))
+                .toList();
     }
 
     /** Replaces the file. */

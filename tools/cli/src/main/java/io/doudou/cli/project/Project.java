@@ -324,6 +324,11 @@ public record Project(Path root, List<Module> modules, Path home) {
                 .anyMatch(module -> module.pom().dependencies().contains("doudou-data"));
     }
 
+    /** The services that depend on {@code doudou-data}. */
+    public List<Project> servicesWithTables() {
+        return homes().stream().map(this::service).filter(Project::usesDatabase).toList();
+    }
+
     /** The module of a source file. */
     public Optional<Module> moduleOf(Path source) {
         return modules.stream().filter(module -> source.startsWith(module.sources())).findFirst();

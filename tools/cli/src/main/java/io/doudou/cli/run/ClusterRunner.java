@@ -3,6 +3,8 @@ package io.doudou.cli.run;
 import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.live.LiveCommand;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.table.LocalDatabases;
+import io.doudou.option.Settings;
 
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -20,7 +22,9 @@ final class ClusterRunner implements Runner {
             Launcher launcher,
             IdeServices ide,
             OwnNodes own,
-            Nodes nodes) {}
+            Nodes nodes,
+            DerivedSettings derived,
+            LocalDatabases databases) {}
 
     private final Parts parts;
     private final RunOptions options;
@@ -37,6 +41,9 @@ final class ClusterRunner implements Runner {
      * Kept while only sources change, because it takes the settings of all services to make them.
      */
     private Optional<List<Launcher.Layout>> layouts = Optional.empty();
+
+    /** The code of each service from which the model was last read. */
+    private final Map<String, LiveCommand.Load> modelled = new HashMap<>();
 
     private boolean wantsGateway;
     private Plan plan;
@@ -62,6 +69,7 @@ final class ClusterRunner implements Runner {
         var before = plan.names();
         plan = newer;
         layouts = Optional.empty();
+        parts.derived().forget();
         if (!plan.names().equals(before)) {
             onOtherServices.run();
         }
@@ -69,6 +77,7 @@ final class ClusterRunner implements Runner {
 
     @Override
     public void settingsChanged(Path file) {
+        parts.derived().forget();
         layouts = Optional.empty();
         if (plan.repository().folder().startsWith(file.resolveSibling(""))) {
             parts.own().stopGateway();
@@ -88,9 +97,34 @@ final class ClusterRunner implements Runner {
             parts.own().stopGateway();
         }
         wantsGateway = !plan.hasGateway() && (wantsGateway || plan.needsGateway(affected));
-        if (wantsGateway && !parts.own().hasGateway()) {
+        startGateway();
+    }
+
+    private void startGateway() {
+        if (wantsGateway && !parts.own().hasGateway() && !parts.derived().isPending()) {
             parts.own().startGateway(parts.cluster().gatewaySettings(plan.services()));
         }
+    }
+
+    /** Only the nodes whose settings then differ start again. */
+    private void updateModel(Map<String, LiveCommand.Load> loads) {
+        var changed =
+                plan.services().stream()
+                        .filter(
+                                it ->
+                                        loads.containsKey(it.name())
+                                                && !loads.get(it.name())
+                                                        .equals(modelled.get(it.name())))
+                        .toList();
+        var ofGateway = parts.derived().ofGateway(Settings.none());
+        if (parts.derived().update(changed)) {
+            layouts = Optional.empty();
+            if (!ofGateway.equals(parts.derived().ofGateway(Settings.none()))) {
+                parts.own().stopGateway();
+                startGateway();
+            }
+        }
+        modelled.putAll(loads);
     }
 
     @Override
@@ -103,6 +137,7 @@ final class ClusterRunner implements Runner {
                         layouts = Optional.empty();
                     }
                 });
+        updateModel(loads);
         var forced = new HashSet<>(mustReload);
         forced.retainAll(built.keySet());
         parts.nodes().update(options.started(plan.services()), layouts(), loads, forced);
@@ -111,6 +146,11 @@ final class ClusterRunner implements Runner {
 
     private List<Launcher.Layout> layouts() {
         if (layouts.isEmpty()) {
+            for (var service : plan.services()) {
+                var _ =
+                        parts.databases()
+                                .provide(service.home(), options.settingsIn(service.home()));
+            }
             var current =
                     parts.launcher()
                             .layouts(

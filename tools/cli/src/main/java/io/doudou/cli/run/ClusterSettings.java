@@ -8,6 +8,8 @@ import io.doudou.data.DatabaseOptions;
 import io.doudou.gateway.GatewayOptions;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
+import io.doudou.system.LocalPostgres;
+import io.doudou.system.SystemOptions;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -65,11 +67,13 @@ final class ClusterSettings {
     private final RunOptions options;
     private final Ports ports;
     private final String label;
+    private final DerivedSettings derived;
 
     /** By the folder of a service; kept, so that a reload reads no other sources. */
     private final Map<Path, List<String>> declaredNames = new HashMap<>();
 
-    ClusterSettings(Path folder, RunOptions options, Ports ports) {
+    ClusterSettings(Path folder, RunOptions options, Ports ports, DerivedSettings derived) {
+        this.derived = derived;
         this.folder = folder;
         this.options = options;
         this.ports = ports;
@@ -138,6 +142,7 @@ final class ClusterSettings {
         var own = options.settingsIn(folder);
         variables.put("GDD_MCP_PATH", own.text("GDD_MCP_PATH").orElse(TOOLS_PATH));
         variables.put("GDD_DEFAULTS", GatewayDefaults.of(own));
+        variables.putAll(derived.ofGateway(own));
         var files = own.text(GatewayOptions.STATIC.key()).orElseGet(this::usualStaticFolder);
         variables.put(
                 GatewayOptions.STATIC.key(),
@@ -170,10 +175,12 @@ final class ClusterSettings {
         var variables = common(isFrontDoor ? ports.gateway() : ports.node(node));
         variables.putAll(keySet);
         variables.put("GDD_NODE_ID", String.valueOf(service.nodeNames().indexOf(node) + 1));
-        if (own.get(ApplicationOptions.BROKER).equals("memory")) {
-            variables.put("GDD_BROKER", "http");
-        }
-        if (!service.isGateway() && own.text("GDD_HTTP_TRUSTED_PROXIES").orElse("").isBlank()) {
+        variables.putAll(ofBroker(own));
+        variables.putAll(derived.ofNode(node, service));
+        // In a system, services know their gateway by its key, as they do in production.
+        if (!service.isGateway()
+                && !variables.containsKey(SystemOptions.GATEWAY_KEY.key())
+                && own.text("GDD_HTTP_TRUSTED_PROXIES").orElse("").isBlank()) {
             variables.put("GDD_HTTP_TRUSTED_PROXIES", Ports.HOST);
         }
         var files = own.get(GatewayOptions.STATIC);
@@ -182,6 +189,13 @@ final class ClusterSettings {
         }
         all.forEach(other -> dropLocalAddress(other, own, variables));
         return variables;
+    }
+
+    /** Events must reach other processes. */
+    static Map<String, String> ofBroker(Settings own) {
+        return own.get(ApplicationOptions.BROKER).equals("memory")
+                ? Map.of("GDD_BROKER", "http")
+                : Map.of();
     }
 
     /**
@@ -266,7 +280,9 @@ final class ClusterSettings {
      */
     Map<String, String> ofDatabase(LocalService service) {
         var own = options.settingsIn(service.home());
-        return own.get(DatabaseOptions.URL).isBlank() && own.get(DatabaseOptions.HOST).isBlank()
+        var url = own.get(DatabaseOptions.URL);
+        return (url.isBlank() && own.get(DatabaseOptions.HOST).isBlank())
+                        || LocalPostgres.database(url).isPresent()
                 ? Map.of(DatabaseOptions.URL.key(), DatabaseAddress.of(own, service.home()).url())
                 : Map.of();
     }

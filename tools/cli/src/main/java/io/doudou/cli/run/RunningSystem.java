@@ -4,6 +4,7 @@ import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.table.LocalDatabases;
 import io.doudou.time.Breakpoints;
 
 import java.nio.file.Files;
@@ -31,6 +32,8 @@ public final class RunningSystem implements AutoCloseable {
     private final Shell shell;
     private final Terminal terminal;
     private final ReloadLoop loop;
+    private final DerivedSettings derived;
+    private final LocalDatabases databases;
     private final MergedLog log;
     private final AddressTable table;
     private final BlockingQueue<Map<String, String>> firstAddresses = new ArrayBlockingQueue<>(1);
@@ -63,6 +66,8 @@ public final class RunningSystem implements AutoCloseable {
         this.options =
                 new EarlierDefaults(this.folder, terminal)
                         .options(options, loop.plan().repository());
+        this.derived = new DerivedSettings(this.folder, this.options, terminal);
+        this.databases = new LocalDatabases(shell, terminal, options.environment(), doudouVersion);
     }
 
     private boolean isInIde(LocalService service) {
@@ -77,6 +82,7 @@ public final class RunningSystem implements AutoCloseable {
     public void check() {
         loop.plan().requireServices("--ide", options.ide());
         loop.check();
+        derived.check();
     }
 
     /** Starts the services and updates them, until the thread is interrupted; then stops them. */
@@ -106,7 +112,7 @@ public final class RunningSystem implements AutoCloseable {
         prepareDebugging();
         try (var ports = Ports.claim(options.port());
                 var _ = new OwnLog(log)) {
-            var cluster = new ClusterSettings(folder, options, ports);
+            var cluster = new ClusterSettings(folder, options, ports, derived);
             var launcher = new Launcher(folder, options, cluster, shell, loop.work());
             try (var ide = new IdeServices(options, cluster);
                     var own = new OwnNodes(cluster, loop.work().resolve("console"), log);
@@ -116,7 +122,9 @@ public final class RunningSystem implements AutoCloseable {
                                     log,
                                     START_TIMEOUT,
                                     all -> settled(own, cluster, all, rows(all, launcher, ide)))) {
-                var parts = new ClusterRunner.Parts(cluster, launcher, ide, own, nodes);
+                var parts =
+                        new ClusterRunner.Parts(
+                                cluster, launcher, ide, own, nodes, derived, databases);
                 var runner =
                         new ClusterRunner(loop.plan(), parts, options, terminal, this::introduce);
                 loop.start(runner);
@@ -199,6 +207,7 @@ public final class RunningSystem implements AutoCloseable {
 
     @Override
     public void close() {
+        databases.close();
         loop.close();
     }
 }

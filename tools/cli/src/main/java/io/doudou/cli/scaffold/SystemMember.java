@@ -99,6 +99,22 @@ public final class SystemMember {
         LoginMark.addToMember(system, system.root().resolve(name), terminal);
     }
 
+    /** Adds a module without a program. */
+    public void addShared() throws IOException {
+        if (Features.named(name).isPresent()) {
+            throw Failure.usageError(
+                    "'doudou add %s' means a feature of Doudou; choose another name"
+                            .formatted(name));
+        }
+        var pom = system.root().resolve(name, "pom.xml");
+        if (Files.exists(pom) && Pom.read(pom).properties().containsKey("doudou.main")) {
+            throw new Failure(
+                    "the system has a program named %s already; choose another name"
+                            .formatted(name));
+        }
+        addModule(name, List.of(), skeleton().listing("shared-index").files());
+    }
+
     public void addGateway() throws IOException {
         var program =
                 program(

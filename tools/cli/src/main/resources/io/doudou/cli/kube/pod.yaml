@@ -43,20 +43,20 @@ spec:
       startupProbe:
         httpGet:
           path: ${root-path}/health/live
-          port: http
+          port: http${scheme}
         periodSeconds: 1
         timeoutSeconds: 2
         failureThreshold: 180
       readinessProbe:
         httpGet:
           path: ${root-path}/health/ready
-          port: http
+          port: http${scheme}
         periodSeconds: 5
         timeoutSeconds: 2
       livenessProbe:
         httpGet:
           path: ${root-path}/health/live
-          port: http
+          port: http${scheme}
         periodSeconds: 10
         timeoutSeconds: 5
         failureThreshold: 6
@@ -75,9 +75,9 @@ spec:
             - ALL
       volumeMounts:
         - name: tmp
-          mountPath: /tmp
+          mountPath: /tmp${tls-mount}
   volumes:
     # For files of the JVM and uploads. A pod that exceeds the limit is replaced.
     - name: tmp
       emptyDir:
-        sizeLimit: 1Gi
+        sizeLimit: 1Gi${tls-volume}

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.cli.project.FileTree;
+import io.doudou.cli.shell.Terminal;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,8 +24,8 @@ class ClusterSettingsTest {
     void twoRunsShareNeitherPortsNorACluster() {
         try (var one = Ports.claim(21_000, 50);
                 var other = Ports.claim(21_000, 50)) {
-            var first = new ClusterSettings(Path.of("shop"), DEFAULTS, one).ofGateway();
-            var second = new ClusterSettings(Path.of("bank"), DEFAULTS, other).ofGateway();
+            var first = cluster(Path.of("shop"), DEFAULTS, one).ofGateway();
+            var second = cluster(Path.of("bank"), DEFAULTS, other).ofGateway();
 
             assertThat(other.gateway() / Ports.BLOCK).isNotEqualTo(one.gateway() / Ports.BLOCK);
             for (var key : List.of("GDD_PORT", "GDD_MEM_SEED", "GDD_MEM_LABEL")) {
@@ -47,7 +48,7 @@ class ClusterSettingsTest {
                 "GDD_HOST=\nUSERSVC=http://localhost:6061\nMAILSVC=https://mail.example");
         var all = Plan.of(folder, Map.of()).services();
         try (var ports = Ports.claim(OptionalInt.of(0))) {
-            var settings = new ClusterSettings(folder, DEFAULTS, ports);
+            var settings = cluster(folder, DEFAULTS, ports);
 
             assertThat(settings.ofNode("orders", all.get(1), all))
                     .containsEntry("GDD_HOST", "127.0.0.1")
@@ -69,7 +70,7 @@ class ClusterSettingsTest {
         service(folder, "users", issuer + "GDD_LOGIN_SIGNING_KEYS=key\nGDD_ROUTE_ROOT_PATH=/api");
         var all = Plan.of(folder, Map.of()).services();
         try (var ports = Ports.claim(OptionalInt.of(0))) {
-            var settings = new ClusterSettings(folder, DEFAULTS, ports);
+            var settings = cluster(folder, DEFAULTS, ports);
             var port = settings.ofNode("users", all.get(2), all).get("GDD_PORT");
             var keys = "http://127.0.0.1:" + port + "/api/.well-known/jwks.json";
 
@@ -88,7 +89,7 @@ class ClusterSettingsTest {
         var all = Plan.of(folder, Map.of()).services();
         var options = RunOptions.of(true, List.of(), List.of(), Map.of());
         try (var ports = Ports.claim(OptionalInt.of(0))) {
-            assertThat(new ClusterSettings(folder, options, ports).ofNode("front", all.get(0), all))
+            assertThat(cluster(folder, options, ports).ofNode("front", all.get(0), all))
                     .containsEntry("GDD_GATEWAY_STATIC", folder.resolve("front/public").toString());
         }
     }
@@ -148,7 +149,7 @@ class ClusterSettingsTest {
     }
 
     private static Launcher launcher(Path folder, RunOptions options, Ports ports) {
-        var settings = new ClusterSettings(folder, options, ports);
+        var settings = cluster(folder, options, ports);
         return new Launcher(folder, options, settings, new FakeProcesses(), folder);
     }
 
@@ -162,5 +163,13 @@ class ClusterSettingsTest {
                 folder.resolve(name).resolve("pom.xml"),
                 "<project><artifactId>%s</artifactId><properties><doudou.main>Main</doudou.main></properties></project>"
                         .formatted(name));
+    }
+
+    private static ClusterSettings cluster(Path folder, RunOptions options, Ports ports) {
+        return new ClusterSettings(
+                folder,
+                options,
+                ports,
+                new DerivedSettings(folder, options, Terminal.system(Map.of())));
     }
 }

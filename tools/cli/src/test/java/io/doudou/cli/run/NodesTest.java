@@ -42,7 +42,12 @@ class NodesTest {
                 "<project><properties><doudou.main>Main</doudou.main></properties></project>");
         services = Plan.of(folder, Map.of()).services();
         var options = RunOptions.of(false, List.of(), List.of(), Map.of());
-        var cluster = new ClusterSettings(folder, options, ports);
+        var cluster =
+                new ClusterSettings(
+                        folder,
+                        options,
+                        ports,
+                        new DerivedSettings(folder, options, Terminal.system(Map.of())));
         launcher = new Launcher(folder, options, cluster, shell, folder.resolve("work"));
     }
 

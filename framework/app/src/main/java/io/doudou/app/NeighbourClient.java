@@ -1,0 +1,76 @@
+package io.doudou.app;
+
+import io.doudou.call.Caller;
+import io.doudou.http.Attempt;
+import io.doudou.http.Outgoing;
+import io.doudou.http.client.CallFilters;
+import io.doudou.http.client.Client;
+import io.doudou.http.socket.NodeResponse;
+import io.doudou.http.socket.TimeLimit;
+import io.doudou.registry.Node;
+
+import java.util.ArrayList;
+import java.util.Map;
+
+/**
+ * Calls a service of another application in a test. The caller's filters decide which credentials
+ * it sends, and the service sees only the caller that these prove, as it would over the network.
+ *
+ * @param target dispatches in the other application
+ * @param isAsProduction false for earlier defaults, with which every caller is passed on
+ */
+record NeighbourClient(
+        String service,
+        Client target,
+        CallCredentials credentials,
+        CallFilters filters,
+        boolean isAsProduction)
+        implements Client {
+
+    /**
+     * Stands for the token of a caller that a test has made up, and is passed on where a token is.
+     */
+    static final String TEST_TOKEN = "Test caller";
+
+    private static final String AUTHORIZATION = "Authorization";
+
+    @Override
+    public NodeResponse send(Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {
+        var caller = credentials.caller();
+        var attempt =
+                new Attempt(
+                        service,
+                        new Node(service, service + " in this process", Map.of()),
+                        1,
+                        request.withHeaders(request.headers().copy()));
+        if (isAsProduction) {
+            return filters.runInProcess(attempt, sent -> arrive(caller, sent, limit, shape));
+        }
+        if (!credentials.actsAsProgram(caller, service)) {
+            return target.send(request, limit, shape);
+        }
+        var responses = new ArrayList<NodeResponse>(1);
+        credentials.withServiceLogin(
+                attempt,
+                () -> {
+                    responses.add(target.send(attempt.request(), limit, shape));
+                    attempt.answered(responses.getLast().status());
+                });
+        return responses.getLast();
+    }
+
+    /** A program without a login has no tokens, so its test may name any caller. */
+    private NodeResponse arrive(
+            Caller caller, Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {
+        var headers = request.headers().copy();
+        boolean hasTestToken = TEST_TOKEN.equals(headers.get(AUTHORIZATION));
+        if (hasTestToken) {
+            headers.remove(AUTHORIZATION);
+        }
+        var seen =
+                caller.isKnown() && (hasTestToken || !credentials.hasLogin())
+                        ? caller
+                        : Caller.UNKNOWN;
+        return seen.call(() -> target.send(request.withHeaders(headers), limit, shape));
+    }
+}

@@ -1,0 +1,120 @@
+package io.doudou.system;
+
+import io.doudou.system.SystemProgram.Trait;
+
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Turns the model of a system into the settings of its programs. {@code doudou run}, {@code
+ * TestSystem} and {@code svc deploy} all ask here, and differ only in their {@link Place} and their
+ * keys.
+ */
+public record Wiring(SystemModel model, SystemKeys keys) {
+
+    /** The setting with which the nodes of all services show each other in one console. */
+    public static final String CONSOLE_KEY = "GDD_MANAGE_KEY";
+
+    /** The variable from which OpenTelemetry takes the names of service, version and node. */
+    public static final String TRACE_NAMES = "OTEL_RESOURCE_ATTRIBUTES";
+
+    /**
+     * Where a program runs.
+     *
+     * @param version of the program
+     * @param node the name of this process
+     * @param hostNames the DNS names of the system's programs; none if they use no TLS
+     * @param hasConsoleLogin whether its management pages have a password or a role
+     * @param isChosen whether the user has set a variable
+     */
+    public record Place(
+            String version,
+            String node,
+            List<String> hostNames,
+            boolean hasConsoleLogin,
+            Predicate<String> isChosen) {}
+
+    /** The variables of a program, without those that the user has set. */
+    public Map<String, String> of(SystemProgram program, Place place) {
+        var variables = ofRelations(List.of(program));
+        variables.putAll(identityOf(program));
+        variables.putAll(program.has(Trait.GATEWAY) ? ofGateway() : ofService());
+        variables.put(SystemOptions.TLS_NAMES.key(), String.join(",", place.hostNames()));
+        variables.put(CONSOLE_KEY, place.hasConsoleLogin() ? keys.secret("console") : "");
+        variables.put(
+                TRACE_NAMES,
+                "service.namespace=%s,service.name=%s,service.version=%s,service.instance.id=%s"
+                        .formatted(model.name(), program.name(), place.version(), place.node()));
+        variables.values().removeIf(String::isEmpty);
+        variables.keySet().removeIf(place.isChosen());
+        return variables;
+    }
+
+    /**
+     * The variables that fit each of the programs, for code that cannot tell yet which it starts.
+     */
+    public Map<String, String> ofAnyProgram() {
+        var variables = ofRelations(model.programs());
+        variables.values().removeIf(String::isEmpty);
+        return variables;
+    }
+
+    /** What a program's variables take from the model, as a text that is the same for any keys. */
+    public String withoutKeys(SystemProgram program) {
+        var variables = ofRelations(List.of(program));
+        variables.putAll(identityOf(program));
+        if (program.has(Trait.GATEWAY)) {
+            variables.put(SystemOptions.SERVICES.key(), services());
+        }
+        return variables.toString().replaceAll(":[\\w+/=]+", "");
+    }
+
+    private Map<String, String> ofRelations(List<SystemProgram> programs) {
+        var queues =
+                programs.stream()
+                        .filter(it -> it.has(Trait.KEEPS_EVENTS))
+                        .flatMap(
+                                publisher ->
+                                        model.programs().stream().flatMap(publisher::queuesAt));
+        var callers =
+                programs.stream()
+                        .flatMap(it -> it.admits().stream())
+                        .filter(name -> model.program(name).isPresent());
+        return new TreeMap<>(
+                Map.of(
+                        SystemOptions.QUEUES.key(), list(queues.map(QueueOfTopic::entry)),
+                        SystemOptions.CALLERS.key(),
+                                list(callers.map(name -> name + ":" + keys.publicKey(name)))));
+    }
+
+    /** The variable with a program's private key; none unless a method admits the program. */
+    public Map<String, String> identityOf(SystemProgram program) {
+        var name = program.name();
+        return model.programs().stream().anyMatch(it -> it.admits().contains(name))
+                ? Map.of(SystemOptions.IDENTITY.key(), name + ":" + keys.privateKey(name))
+                : Map.of();
+    }
+
+    /** The variables of a gateway, also of one that is no program of the system. */
+    public Map<String, String> ofGateway() {
+        var variables = new TreeMap<>(ofService());
+        variables.put(SystemOptions.SERVICES.key(), services());
+        return variables;
+    }
+
+    private String services() {
+        return list(model.programs().stream().flatMap(it -> it.services().stream()));
+    }
+
+    private Map<String, String> ofService() {
+        return Map.of(SystemOptions.GATEWAY_KEY.key(), keys.secret("gateway"));
+    }
+
+    private static String list(Stream<String> entries) {
+        return entries.distinct().sorted().collect(Collectors.joining(","));
+    }
+}

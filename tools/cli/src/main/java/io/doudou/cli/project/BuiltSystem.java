@@ -1,0 +1,143 @@
+package io.doudou.cli.project;
+
+import io.doudou.cli.shell.Terminal;
+import io.doudou.contract.MovedRoute;
+import io.doudou.option.Settings;
+import io.doudou.release.ReleaseNumber;
+import io.doudou.release.StricterRule;
+import io.doudou.system.ProgramReader;
+import io.doudou.system.SystemModel;
+import io.doudou.system.SystemProgram;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The model of a system, read from the classes that were last built. Not thread-safe. */
+public final class BuiltSystem {
+
+    private final SystemFolder folder;
+    private final Function<Path, Settings> settings;
+    private final Map<Path, SystemProgram> known = new HashMap<>();
+    private Repository repository;
+
+    private BuiltSystem(SystemFolder folder, Function<Path, Settings> settings) {
+        this.folder = folder;
+        this.settings = settings;
+        this.repository = Repository.in(folder.root());
+    }
+
+    /**
+     * The system that a folder is in; empty outside of one, and with defaults before 0.5.0.
+     *
+     * @param settings returns those of the program in a folder
+     */
+    public static Optional<BuiltSystem> around(Path folder, Function<Path, Settings> settings) {
+        return SystemFolder.around(folder)
+                .filter(BuiltSystem::hasModel)
+                .map(it -> new BuiltSystem(it, settings));
+    }
+
+    /** Whether the defaults of a system let the commands derive its settings. */
+    public static boolean hasModel(SystemFolder system) {
+        return ReleaseNumber.of(system.pom().properties().getOrDefault(StricterRule.PROPERTY, ""))
+                .filter(StricterRule.SYSTEM_MODEL::binds)
+                .isPresent();
+    }
+
+    public Path root() {
+        return folder.root();
+    }
+
+    /** Makes {@link #model} read the program in this folder again. */
+    public void forget(Path home) {
+        known.remove(home);
+    }
+
+    /** Makes {@link #model} read the POMs and all programs again. */
+    public void forgetAll() {
+        known.clear();
+        repository = Repository.in(folder.root());
+    }
+
+    /**
+     * @throws Failure if some classes cannot be read
+     */
+    public SystemModel model() {
+        var programs =
+                repository.whole().programsBelow(folder.root()).stream()
+                        .map(it -> known.computeIfAbsent(it.folder(), _ -> read(it)));
+        return new SystemModel(folder.pom().artifact(), programs.toList());
+    }
+
+    private SystemProgram read(Module program) {
+        try {
+            var modules = repository.needs(program).stream().map(Module::classes).toList();
+            return ProgramReader.read(
+                    nameOf(program.folder()), modules, settings.apply(program.folder()));
+        } catch (IOException | UncheckedIOException | IllegalArgumentException broken) {
+            throw new Failure(
+                    "cannot read " + program.classes() + ", so delete it: " + broken.getMessage(),
+                    broken);
+        }
+    }
+
+    /** The name of the program in this folder. */
+    public static String nameOf(Path home) {
+        return String.valueOf(home.getFileName());
+    }
+
+    /** The folder of a program. */
+    public Path homeOf(SystemProgram program) {
+        return repository.whole().homes().stream()
+                .filter(it -> nameOf(it).equals(program.name()))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /**
+     * Stops if two services have one public route, and names what cannot be derived.
+     *
+     * @throws Failure with the routes
+     */
+    public void check(Terminal terminal) {
+        var model = model();
+        if (!model.conflicts().isEmpty()) {
+            throw new Failure("a gateway could not route this system", model.conflicts());
+        }
+        model.gaps().forEach(terminal::warning);
+    }
+
+    /**
+     * The order in which to deploy all programs. A service that has taken over routes comes before
+     * the one that had them.
+     */
+    public List<Path> deploymentOrder() {
+        var model = model();
+        var usual =
+                ShippingOrder.of(root()).stream()
+                        .flatMap(it -> model.program(nameOf(it)).stream())
+                        .toList();
+        return model.inOrder(usual, it -> successorsOf(it, model)).stream()
+                .map(this::homeOf)
+                .toList();
+    }
+
+    private List<SystemProgram> successorsOf(SystemProgram program, SystemModel model) {
+        var home = homeOf(program);
+        var services =
+                Stream.of(home, SystemFolder.apiOf(home))
+                        .flatMap(it -> MovedRoute.servicesIn(ModuleContract.released(it)).stream())
+                        .toList();
+        return model.programs().stream()
+                .filter(it -> !it.equals(program) && !Collections.disjoint(it.services(), services))
+                .toList();
+    }
+}

@@ -1,0 +1,108 @@
+package io.doudou.cli.run;
+
+import io.doudou.cli.cluster.Printable;
+import io.doudou.cli.project.BuiltSystem;
+import io.doudou.cli.shell.Terminal;
+import io.doudou.option.Settings;
+import io.doudou.system.SystemKeys;
+import io.doudou.system.SystemModel;
+import io.doudou.system.Wiring;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * The settings that follow from the model of the running system; none outside of a system. One
+ * thread uses it.
+ */
+final class DerivedSettings {
+
+    private final Optional<BuiltSystem> system;
+    private final RunOptions options;
+    private final Terminal terminal;
+
+    /** They last as long as the run, so that a reload changes none. */
+    private final SystemKeys keys = new SystemKeys(Map.of());
+
+    private Optional<Wiring> wiring = Optional.empty();
+    private List<String> reported = List.of();
+
+    DerivedSettings(Path folder, RunOptions options, Terminal terminal) {
+        this.system =
+                BuiltSystem.around(
+                        folder,
+                        home ->
+                                options.settingsIn(
+                                        home, ClusterSettings.ofBroker(options.settingsIn(home))));
+        this.options = options;
+        this.terminal = terminal;
+    }
+
+    /** Whether there is a system, and {@link #update} has not read it yet. */
+    boolean isPending() {
+        return system.isPresent() && wiring.isEmpty();
+    }
+
+    /**
+     * @throws Failure if two of the built services have one public route
+     */
+    void check() {
+        system.ifPresent(it -> it.check(terminal));
+    }
+
+    /** Makes the next update read all programs, because their POMs or settings have changed. */
+    void forget() {
+        system.ifPresent(BuiltSystem::forgetAll);
+    }
+
+    /** Reads the services that were built, and returns whether the model has changed. */
+    boolean update(List<LocalService> built) {
+        if (system.isEmpty()) {
+            return false;
+        }
+        built.forEach(service -> system.get().forget(service.home()));
+        var before = wiring;
+        var model = system.get().model();
+        wiring = Optional.of(new Wiring(model, keys));
+        report(model);
+        return !wiring.equals(before);
+    }
+
+    /** A conflict stops no run, because the next save may end it. */
+    private void report(SystemModel model) {
+        var problems = Stream.concat(model.conflicts().stream(), model.gaps().stream()).toList();
+        problems.stream()
+                .filter(it -> !reported.contains(it))
+                .map(Printable::of)
+                .forEach(terminal::warning);
+        reported = problems;
+    }
+
+    Map<String, String> ofNode(String node, LocalService service) {
+        var own = options.settingsIn(service.home());
+        var place =
+                new Wiring.Place(
+                        service.module().version(),
+                        node,
+                        List.of(),
+                        false,
+                        name -> own.text(name).isPresent());
+        return wiring.flatMap(
+                        it ->
+                                it.model()
+                                        .program(BuiltSystem.nameOf(service.home()))
+                                        .map(program -> it.of(program, place)))
+                .orElse(Map.of());
+    }
+
+    /** For the gateway that the command starts, with these settings of the user. */
+    Map<String, String> ofGateway(Settings own) {
+        var variables = new HashMap<>(wiring.map(Wiring::ofGateway).orElse(Map.of()));
+        variables.keySet().removeIf(name -> own.text(name).isPresent());
+        return variables;
+    }
+}

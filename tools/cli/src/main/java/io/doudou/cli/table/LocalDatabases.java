@@ -1,0 +1,141 @@
+package io.doudou.cli.table;
+
+import io.doudou.cli.project.Coordinates;
+import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.Libraries;
+import io.doudou.cli.project.SystemFolder;
+import io.doudou.cli.scaffold.FileLibraries;
+import io.doudou.cli.shell.Shell;
+import io.doudou.cli.shell.Terminal;
+import io.doudou.data.DatabaseAddress;
+import io.doudou.data.DatabaseOptions;
+import io.doudou.data.Dialect;
+import io.doudou.option.Settings;
+import io.doudou.postgres.Binaries;
+import io.doudou.postgres.SharedServer;
+import io.doudou.system.LocalPostgres;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+/**
+ * Runs the PostgreSQL of each project whose settings name it, until this is closed. Not
+ * thread-safe.
+ */
+public final class LocalDatabases implements AutoCloseable {
+
+    private static final Pattern NAME = Pattern.compile("[\\w-]{1,63}");
+
+    private final Shell shell;
+    private final Terminal terminal;
+    private final Map<String, String> environment;
+    private final String doudouVersion;
+    private final Map<Path, SharedServer> servers = new HashMap<>();
+    private final Set<String> created = new HashSet<>();
+
+    public LocalDatabases(
+            Shell shell, Terminal terminal, Map<String, String> environment, String doudouVersion) {
+        this.shell = shell;
+        this.terminal = terminal;
+        this.environment = environment;
+        this.doudouVersion = doudouVersion;
+    }
+
+    /**
+     * Makes sure that the database of a service exists and runs, if it is one of the project's own
+     * server. All services of a system share that server.
+     *
+     * @return its real URL; empty if the settings name another database
+     * @throws Failure if the server does not start
+     */
+    public Optional<String> provide(Path home, Settings settings) {
+        var name =
+                LocalPostgres.database(
+                        Failure.ifInvalid(() -> settings.get(DatabaseOptions.URL)).strip());
+        if (name.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!NAME.matcher(name.get()).matches()) {
+            throw new Failure(
+                    "GDD_DB_URL must end in the name of a database, such as "
+                            + LocalPostgres.URL
+                            + "orders");
+        }
+        var folder =
+                SystemFolder.around(home)
+                        .map(SystemFolder::root)
+                        .orElse(home)
+                        .resolve(LocalPostgres.FOLDER);
+        try {
+            return Optional.of(database(folder, name.get()));
+        } catch (IOException | SQLException failure) {
+            throw new Failure(
+                    "cannot run PostgreSQL in " + folder + ": " + failure.getMessage(), failure);
+        }
+    }
+
+    private String database(Path folder, String name) throws IOException, SQLException {
+        var server = servers.get(folder);
+        if (server != null && created.contains(server.url(name))) {
+            return server.url(name);
+        }
+        var jars =
+                FileLibraries.of(environment, doudouVersion)
+                        .of(List.of(Coordinates.ofModule("postgres")), shell, terminal)
+                        .toRun();
+        try (var libraries = Libraries.loader(jars)) {
+            if (server == null) {
+                server = start(folder, libraries);
+                servers.put(folder, server);
+            }
+            try (var connection =
+                    new DatabaseAddress(server.url("postgres"), "", "").connect(libraries)) {
+                createIfMissing(connection, name);
+            }
+        }
+        created.add(server.url(name));
+        return server.url(name);
+    }
+
+    private SharedServer start(Path folder, ClassLoader libraries) throws IOException {
+        try (var step = terminal.step("Starting PostgreSQL")) {
+            var server = SharedServer.use(folder, Binaries.of(libraries, environment), true);
+            step.done();
+            return server;
+        }
+    }
+
+    /** The lock, which ends with the connection, keeps two commands from both creating it. */
+    private static void createIfMissing(Connection connection, String name) throws SQLException {
+        ScratchDatabase.execute(connection, "select pg_advisory_lock(1)");
+        if (!ScratchDatabase.texts(connection, "select datname from pg_database").contains(name)) {
+            ScratchDatabase.execute(connection, "create database " + Dialect.POSTGRES.quoted(name));
+        }
+    }
+
+    /** Also on a thread that Ctrl-C has interrupted. */
+    @Override
+    public void close() {
+        boolean wasInterrupted = Thread.interrupted();
+        for (var server : servers.values()) {
+            try {
+                server.close();
+            } catch (IOException failure) {
+                terminal.warning("cannot stop PostgreSQL: " + failure.getMessage());
+            }
+        }
+        servers.clear();
+        if (wasInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

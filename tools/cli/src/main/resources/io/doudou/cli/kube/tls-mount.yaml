@@ -1,0 +1,3 @@
+- name: tls
+  mountPath: /tls
+  readOnly: true

@@ -1,0 +1,141 @@
+package io.doudou.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.doudou.option.SettingsFiles;
+import io.doudou.system.LocalPostgres;
+
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** A system gets shared types and libraries, and its routes move between services. */
+class GrowingSystemTest {
+
+    private static final String COURIERS =
+            """
+            package shop.%s;
+            import io.doudou.service.*;
+            @Service("%<s") @Public public interface Couriers { @Get("/couriers/{%s}") %s getCourier(long %2$s); }
+            """;
+
+    private Path root;
+
+    @BeforeEach
+    void createSystem(@TempDir Path folder) throws IOException {
+        root = Files.createDirectory(folder.toRealPath().resolve("shop"));
+        succeeds("", "svc init --system");
+        succeeds("", "svc init kitchen");
+        succeeds("", "svc init delivery");
+    }
+
+    @Test
+    void aSharedModuleGoesToTheApiOfAService() {
+        succeeds("", "svc init money --shared");
+        succeeds("kitchen", "add money");
+
+        assertThat(root.resolve("pom.xml")).content().contains("<module>money</module>");
+        assertThat(root.resolve("kitchen-api/pom.xml"))
+                .content()
+                .contains("<artifactId>money</artifactId>");
+        assertThat(run("", "add money").output()).contains("in the folder of the service");
+    }
+
+    @Test
+    void testsCanStartAProgramWithoutAnApiModule() {
+        succeeds("", "add users");
+
+        assertThat(succeeds("kitchen", "add accounts --test")).contains("shop.accounts.Main::open");
+        assertThat(root.resolve("kitchen/pom.xml"))
+                .content()
+                .contains("<artifactId>accounts<")
+                .doesNotContain("accounts-api");
+    }
+
+    @Test
+    void laterServicesGetTheDatabaseOfTheSystem() {
+        succeeds("", "svc init menu --db");
+        succeeds("", "add postgresql flyway");
+
+        succeeds("", "svc init bills --db");
+        succeeds("", "add users");
+
+        for (var service : List.of("bills", "accounts")) {
+            assertThat(SettingsFiles.variables(root.resolve(service + "/.env")))
+                    .containsEntry("GDD_DB_URL", LocalPostgres.URL + service)
+                    .containsEntry("GDD_DB_MIGRATE", "true");
+        }
+    }
+
+    @Test
+    void aLibraryIsAddedByItsCoordinates() {
+        succeeds("kitchen", "add com.example:oven:1.2");
+
+        assertThat(root.resolve("kitchen/pom.xml"))
+                .content()
+                .containsIgnoringWhitespaces("<artifactId>oven</artifactId><version>1.2</version>");
+        assertThat(run("kitchen", "add com.example:stove").output())
+                .contains("com.example:stove:VERSION");
+    }
+
+    @Test
+    @Tag("thorough")
+    void twoServicesWithOneRouteStopTheBuild() throws IOException {
+        serveCouriers("kitchen", "id", "String");
+        serveCouriers("delivery", "key", "String");
+
+        var run = run("", "svc contract");
+
+        assertThat(run.status()).isOne();
+        assertThat(run.output()).contains("both have the public route GET /couriers/{}");
+    }
+
+    @Test
+    @Tag("thorough")
+    void aRouteMovesUnlessItChanges() throws IOException {
+        var main = Files.readString(main("kitchen"));
+        serveCouriers("kitchen", "id", "String");
+        succeeds("", "svc contract");
+        Files.delete(couriers("kitchen"));
+        Files.writeString(main("kitchen"), main);
+
+        serveCouriers("delivery", "id", "Integer");
+        assertThat(run("", "svc contract").output()).contains("--accept Couriers");
+
+        Files.writeString(couriers("delivery"), COURIERS.formatted("delivery", "id", "String"));
+        assertThat(succeeds("", "svc contract")).contains("Moved: Couriers to delivery");
+        assertThat(succeeds("", "svc contract")).doesNotContain("Moved");
+    }
+
+    private void serveCouriers(String service, String variable, String result) throws IOException {
+        Files.writeString(couriers(service), COURIERS.formatted(service, variable, result));
+        var serve =
+                "app.serve(shop.%s.CouriersRoutes.of(_ -> null)); return app".formatted(service);
+        Files.writeString(
+                main(service), Files.readString(main(service)).replace("return app", serve));
+    }
+
+    private Path couriers(String service) {
+        return root.resolve(service + "-api/src/main/java/shop", service, "Couriers.java");
+    }
+
+    private Path main(String service) {
+        return root.resolve(service, "src/main/java/shop", service, "service/Main.java");
+    }
+
+    private String succeeds(String folder, String line) {
+        var run = run(folder, line);
+        assertThat(run.status()).as(run.output()).isZero();
+        return run.output();
+    }
+
+    private CommandRun run(String folder, String line) {
+        return CommandRun.of(new RepositoryShell(root), root.resolve(folder), line.split(" "));
+    }
+}

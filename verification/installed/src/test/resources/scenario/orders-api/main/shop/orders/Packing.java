@@ -1,0 +1,26 @@
+package shop.orders;
+
+import io.doudou.service.Get;
+import io.doudou.service.Public;
+import io.doudou.service.Service;
+
+import jakarta.annotation.security.PermitAll;
+import jakarta.annotation.security.RolesAllowed;
+
+import java.util.List;
+
+@Public
+@Service("orders")
+public interface Packing {
+
+    // region: admit
+    @RolesAllowed("service:shipping")
+    @Get("/packing/{id}")
+    Order getOrderToPack(long id);
+
+    // endregion
+
+    @PermitAll
+    @Get("/neighbours-of-orders")
+    List<String> listNeighboursOfOrders();
+}

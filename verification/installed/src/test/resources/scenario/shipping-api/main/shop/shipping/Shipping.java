@@ -1,0 +1,26 @@
+package shop.shipping;
+
+import io.doudou.service.Authenticated;
+import io.doudou.service.Get;
+import io.doudou.service.Public;
+import io.doudou.service.Service;
+import io.doudou.stream.Source;
+
+import jakarta.annotation.security.PermitAll;
+
+import java.util.List;
+
+@Public
+@Service("shipping")
+public interface Shipping {
+
+    record Parcel(long orderId, String content) {}
+
+    @Authenticated
+    @Get("/parcels")
+    Source<Parcel> listParcels();
+
+    @PermitAll
+    @Get("/neighbours-of-shipping")
+    List<String> listNeighboursOfShipping();
+}

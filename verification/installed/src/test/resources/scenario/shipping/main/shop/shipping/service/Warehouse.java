@@ -1,0 +1,31 @@
+package shop.shipping.service;
+
+import io.doudou.stream.Source;
+
+import shop.orders.Packing;
+import shop.shipping.Shipping;
+
+import java.util.List;
+
+record Warehouse(ParcelRowDao parcels, Packing orders, List<String> neighbours)
+        implements Shipping, PackingTasks {
+
+    @Override
+    public void pack(Task task) {
+        var order = orders.getOrderToPack(task.orderId());
+        parcels.insert(new ParcelRow(order.id(), order.lines().getFirst().name()));
+    }
+
+    @Override
+    public Source<Parcel> listParcels() {
+        return Source.of(
+                parcels.selectAll().stream()
+                        .map(it -> new Parcel(it.orderId(), it.content()))
+                        .toList());
+    }
+
+    @Override
+    public List<String> listNeighboursOfShipping() {
+        return neighbours;
+    }
+}
