@@ -110,10 +110,16 @@ class LanguageServerTest {
         ide.save(API + "PageQuery.java", limited, "@Max(100)");
     }
 
+    /** The IDE compiles nothing of the other module until one of its files is saved. */
     private void changeARecordOfAnotherModule(LanguageServer ide) throws IOException {
         var document = "orders-api/target/ide/classes/shop/orders/Offers.openapi.json";
         var limited = "@jakarta.validation.constraints.Size(max = 4321) String name";
         ide.save(API + "Product.java", "String name", limited);
+        awaitDocument(ide, "4321");
+        ide.save(
+                "orders-api/src/main/java/shop/orders/Orders.java",
+                "public interface",
+                "public  interface");
         awaitFile(ide, document, "4321");
         ide.save(API + "Product.java", limited, "String name");
     }
