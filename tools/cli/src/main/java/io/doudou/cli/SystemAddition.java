@@ -100,8 +100,11 @@ final class SystemAddition {
                     "the system has a login already; to replace it, remove %s from .env and .env.example"
                             .formatted(ISSUER));
         }
+        var isNew = !Files.exists(folder);
         new SystemMember(system, folder, Optional.empty(), terminal).addAccounts();
-        shareDatabaseWith(folder);
+        if (isNew) {
+            shareDatabaseWith(folder);
+        }
         var settings = folder.resolve(".env");
         SystemSettings.writeWithKey(settings, settings);
         atRoot().add(
