@@ -30,8 +30,8 @@ class FootprintTest {
             app app.feature broker call codec codec.binary fault gomicro gossip.discovery grpc
             health http http.client http.dispatch http.filter http.form http.inbound http.items
             http.loop http.memory http.overload http.protocol http.retry http.server http.socket
-            http.text http.wire log4j logback logging management mdns option outgoing plugin
-            process protobuf protocol registry release release.start security stream task time
+            http.text http.wire log4j logback logging management mdns option option.folder outgoing plugin
+            process protobuf protocol registry release release.start security stream system task time
             transport websocket
             """;
 
@@ -72,14 +72,17 @@ class FootprintTest {
         // signatures.
         assertThat(classes)
                 .filteredOn(
-                        name -> name.matches("(security|gossip|mdns|jobs?|(http.)?broker)\\..*"))
+                        name ->
+                                name.matches(
+                                        "(security|gossip|mdns|jobs?|(http.)?broker|system)\\..*"))
                 .containsOnly(
                         "broker.Broker",
                         "broker.SubscriptionOptions",
                         "gossip.discovery.GossipPlugin",
                         "mdns.MdnsPlugin",
                         "security.LoginExtension",
-                        "security.LoginPages");
+                        "security.LoginPages",
+                        "system.SystemOptions");
         assertThat(threads(service))
                 .contains("loop")
                 .isSubsetOf("accept", "halt", "handler", "log", "loop", "scheduler", "watch");

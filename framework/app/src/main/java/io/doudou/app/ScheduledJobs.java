@@ -48,11 +48,16 @@ final class ScheduledJobs implements Feature {
     }
 
     void use(LeaseStore store) {
-        all().use(clockOfTest == null ? store : new AdvancedLeases(store, clockOfTest));
+        all().use(clockOfTest == null ? store : AdvancedLeases.of(store, clockOfTest));
     }
 
     /** Leases are timed by the clock of their database. */
     private record AdvancedLeases(LeaseStore store, AdvancingClock clock) implements LeaseStore {
+
+        /** With this result type, verifying the outer class loads no class of leases. */
+        static LeaseStore of(LeaseStore store, AdvancingClock clock) {
+            return new AdvancedLeases(store, clock);
+        }
 
         @Override
         public Reading read(String name) {

@@ -1,13 +1,13 @@
 package io.doudou.outgoing;
 
 import io.doudou.option.Settings;
-import io.doudou.system.SystemOptions;
 
 import java.net.InetAddress;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Recognizes the certificate of a node of the system. Registries list nodes by IP addresses, which
@@ -23,7 +23,10 @@ record SystemCertificates(List<String> names, TrustedCertificates authorities) {
 
     /** Empty unless the settings have both names and authorities. */
     static Optional<SystemCertificates> of(Settings settings) {
-        var names = SystemOptions.entries(settings, SystemOptions.TLS_NAMES);
+        var names =
+                Stream.of(settings.get(OutgoingOptions.TLS_NAMES).split("[,\\s]+"))
+                        .filter(it -> !it.isEmpty())
+                        .toList();
         return names.isEmpty() || settings.get(OutgoingOptions.TRUST).isBlank()
                 ? Optional.empty()
                 : Optional.of(

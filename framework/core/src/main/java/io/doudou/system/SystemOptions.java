@@ -2,6 +2,7 @@ package io.doudou.system;
 
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
+import io.doudou.outgoing.OutgoingOptions;
 
 import java.util.List;
 import java.util.stream.Stream;
@@ -58,7 +59,7 @@ public final class SystemOptions {
      * node that is called at its IP address may present a certificate for one of them, if that
      * comes from {@code GDD_CLIENT_TRUST}.
      */
-    public static final Option<String> TLS_NAMES = Option.text("GDD_SYSTEM_TLS_NAMES", "");
+    public static final Option<String> TLS_NAMES = OutgoingOptions.TLS_NAMES;
 
     public static final List<Option<?>> ALL =
             List.of(SERVICES, QUEUES, IDENTITY, CALLERS, GATEWAY_KEY, TLS_NAMES);
