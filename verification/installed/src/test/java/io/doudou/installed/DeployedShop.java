@@ -85,10 +85,14 @@ final class DeployedShop implements AutoCloseable {
 
     private static String listen(ServerProcess registry) throws IOException {
         int port = FreePort.find();
-        var settings = "{version: 0.1, storage: {inmemory: {}}, http: {addr: '127.0.0.1:%d'}}";
+        // In memory, the registry would need half a minute for each layer of libraries.
+        var settings =
+                "{version: 0.1, storage: {filesystem: {rootdirectory: '%s'}}, http: {addr:"
+                        + " '127.0.0.1:%d'}}";
         var file =
                 Files.writeString(
-                        registry.folder().resolve("registry.yml"), settings.formatted(port));
+                        registry.folder().resolve("registry.yml"),
+                        settings.formatted(registry.folder().resolve("images"), port));
         registry.begin(
                 List.of(
                         RequiredTool.debian("docker-registry").require().toString(),
