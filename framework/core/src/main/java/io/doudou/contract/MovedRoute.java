@@ -87,9 +87,15 @@ public record MovedRoute(String name, String service) {
 
     /** The services to which a module has given routes, by the notes of its file. */
     public static List<String> servicesIn(Contract released) {
+        return notedIn(released).stream().map(MovedRoute::service).toList();
+    }
+
+    /** The routes that a module has given away, by the notes of its file. */
+    public static List<MovedRoute> notedIn(Contract released) {
         return released.ordered().stream()
                 .filter(it -> it.contains(MOVED))
-                .map(it -> it.substring(it.lastIndexOf(MOVED) + MOVED.length()))
+                .map(it -> it.split(MOVED, 2))
+                .map(it -> new MovedRoute(it[0], it[1]))
                 .toList();
     }
 

@@ -62,8 +62,7 @@ final class CanDeploy implements Callable<Integer> {
         var service = new ServiceBuild(options.isJson() ? withoutOutput() : context).run();
         var report =
                 revision.isPresent()
-                        ? new RevisionCheck(service.project(), context.shell(), revision.get())
-                                .run()
+                        ? new RevisionCheck(service, context.shell(), revision.get()).run()
                         : ClusterCheck.run(
                                 Candidate.of(service),
                                 options.client(context.in(service.project().home())));

@@ -1,21 +1,17 @@
 package io.doudou.cli;
 
 import io.doudou.cli.project.Failure;
-import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Javac.Analysis;
 import io.doudou.cli.project.Project;
-import io.doudou.cli.table.LocalDatabases;
 import io.doudou.cli.table.ProjectTables;
 import io.doudou.data.schema.Planner;
-import io.doudou.option.Settings;
-import io.doudou.option.SettingsFiles;
 
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Options of the commands that compare records with tables, and the code that reads the project for
@@ -37,13 +33,7 @@ final class DdlOptions implements AutoCloseable {
             })
     private List<String> renames = List.of();
 
-    @Option(
-            names = "--env",
-            paramLabel = "FILE",
-            description = "The settings: .env, or .env.NAME, which overrides it. Default: .env")
-    private String env = ".env";
-
-    private Optional<LocalDatabases> databases = Optional.empty();
+    @Mixin private final DatabaseChoice databases = new DatabaseChoice();
 
     /**
      * The records of the current project and its database.
@@ -89,50 +79,13 @@ final class DdlOptions implements AutoCloseable {
     }
 
     <T> T read(CommandContext context, Project project, ProjectReader<T> reader) {
-        var code = new ProjectCode(context, project);
-        var settings = Failure.ifInvalid(() -> settings(context.downTo(project.home())));
-        var libraries = code.runtimeLibraries();
-        databases = databases.or(() -> Optional.of(context.localDatabases()));
-        var _ = databases.orElseThrow().provide(project.home(), settings);
-        try (var javac = new Javac()) {
-            return code.analyze(
-                    javac,
-                    code.sources(),
-                    (analysis, compilation) ->
-                            reader.of(
-                                    project,
-                                    analysis,
-                                    ProjectTables.of(project, compilation, settings, libraries)));
-        }
-    }
-
-    private Settings settings(CommandContext context) {
-        var environment = new HashMap<>(context.environment());
-        if (!env.equals(".env")) {
-            environment.put(Settings.ENVIRONMENT.key(), environmentName(context));
-        }
-        var settings = Settings.load(new String[0], environment, context.folder());
-        new SettingsFiles(context.folder())
-                .warnings(settings.get(Settings.ENVIRONMENT))
-                .forEach(context.terminal()::warning);
-        return settings;
-    }
-
-    private String environmentName(CommandContext context) {
-        if (!env.startsWith(".env.") || env.length() == ".env.".length()) {
-            throw Failure.usageError(
-                    "--env is '" + env + "', but must be .env or .env.NAME, as in .env.test");
-        }
-        if (new SettingsFiles(context.folder()).named(env).isEmpty()) {
-            throw Failure.usageError("--env is '" + env + "', but there is no such file");
-        }
-        return env.substring(".env.".length());
+        return databases.read(context, project, reader);
     }
 
     /** Stops the project's own PostgreSQL, if it was started for the command. */
     @Override
     public void close() {
-        databases.ifPresent(LocalDatabases::close);
+        databases.close();
     }
 
     /** The options as the planner takes them. */

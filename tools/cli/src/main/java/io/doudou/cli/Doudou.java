@@ -55,6 +55,7 @@ public final class Doudou implements Runnable {
     private static final Set<Class<?>> ON_PROJECT =
             Set.of(
                     Add.class,
+                    CopyRows.class,
                     Crud.class,
                     Ddl.class,
                     Http.class,
@@ -149,7 +150,10 @@ public final class Doudou implements Runnable {
                         .addSubcommand(new Members(context))
                         .addSubcommand(new Ping(context))
                         .addSubcommand(new Watch(context));
-        var ddl = new CommandLine(new Ddl(context)).addSubcommand(new Migration(context));
+        var ddl =
+                new CommandLine(new Ddl(context))
+                        .addSubcommand(new Migration(context))
+                        .addSubcommand(new CopyRows(context));
         var node = new NodeOptions();
         var events =
                 new CommandLine(new Events(context, node))

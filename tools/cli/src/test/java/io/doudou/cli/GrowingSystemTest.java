@@ -2,6 +2,10 @@ package io.doudou.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.cli.shell.Program;
+import io.doudou.cli.table.ProjectTables;
+import io.doudou.data.DatabaseAddress;
+import io.doudou.option.Settings;
 import io.doudou.option.SettingsFiles;
 import io.doudou.system.LocalPostgres;
 
@@ -14,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 
 /** A system gets shared types and libraries, and its routes move between services. */
 class GrowingSystemTest {
@@ -99,9 +104,12 @@ class GrowingSystemTest {
     @Test
     @Tag("thorough")
     void aRouteMovesUnlessItChanges() throws IOException {
+        succeeds("", "svc init orders");
+        succeeds("orders", "add kitchen");
         var main = Files.readString(main("kitchen"));
         serveCouriers("kitchen", "id", "String");
         succeeds("", "svc contract");
+        commit();
         Files.delete(couriers("kitchen"));
         Files.writeString(main("kitchen"), main);
 
@@ -111,6 +119,56 @@ class GrowingSystemTest {
         Files.writeString(couriers("delivery"), COURIERS.formatted("delivery", "id", "String"));
         assertThat(succeeds("", "svc contract")).contains("Moved: Couriers to delivery");
         assertThat(succeeds("", "svc contract")).doesNotContain("Moved");
+        assertThat(succeeds("kitchen", "svc can-deploy --against HEAD"))
+                .contains("Couriers has moved to the service delivery", "Yes");
+        assertThat(succeeds("orders", "svc can-deploy --against HEAD")).doesNotContain("Couriers");
+    }
+
+    @Test
+    @Tag("thorough")
+    void theRowsOfATableMoveOnce() throws IOException {
+        succeeds("", "svc init menu --db");
+        succeeds("", "svc init bills --db");
+        var dish =
+                "package shop.%s; import jakarta.persistence.*; @Table(name = \"dish\") public"
+                        + " record Dish(@Id @GeneratedValue long id, String name) {}";
+        for (var service : List.of("menu", "bills")) {
+            Files.writeString(
+                    root.resolve(service, "src/main/java/shop", service, "Dish.java"),
+                    dish.formatted(service));
+        }
+        assertThat(run("bills", "ddl copy menu").output())
+                .contains("has none of these tables", "dish");
+        succeeds("menu", "ddl --apply");
+        addDish("menu");
+
+        assertThat(succeeds("bills", "ddl copy menu")).contains("1 row, from");
+        assertThat(run("bills", "ddl copy menu").output()).contains("dish has rows already");
+        assertThat(run("bills", "ddl copy pantry").output()).contains("is not another service");
+    }
+
+    private void addDish(String service) {
+        var home = root.resolve(service);
+        var address = DatabaseAddress.of(Settings.read(new String[0], Map.of(), home), home);
+        new ProjectTables(List.of(), address, ProjectTests.LIBRARIES)
+                .withConnection(
+                        it ->
+                                it.createStatement()
+                                        .execute("insert into dish (name) values ('soup')"));
+    }
+
+    private void commit() {
+        for (var line :
+                List.of(
+                        "init",
+                        "add .",
+                        "-c user.name=a -c user.email=a@example.com commit -m a")) {
+            assertThat(
+                            new RepositoryShell(root)
+                                    .run(Program.in(root, "git").with(List.of(line.split(" "))))
+                                    .succeeded())
+                    .isTrue();
+        }
     }
 
     private void serveCouriers(String service, String variable, String result) throws IOException {

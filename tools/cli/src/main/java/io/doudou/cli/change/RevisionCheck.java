@@ -1,22 +1,31 @@
 package io.doudou.cli.change;
 
 import io.doudou.cli.project.ModuleContract;
-import io.doudou.cli.project.Project;
+import io.doudou.cli.project.Service;
+import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Shell;
 import io.doudou.contract.Break;
 import io.doudou.contract.Contract;
+import io.doudou.contract.MovedRoute;
 import io.doudou.contract.NameComparison;
 import io.doudou.contract.Section;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Compares a built project with the contract files of a git revision. */
-public record RevisionCheck(Project project, Shell shell, String revision) {
+public record RevisionCheck(Service service, Shell shell, String revision) {
 
-    public Report run() {
+    public Report run() throws IOException {
+        var project = service.project();
         var git = new GitRevision(shell, project.root(), revision);
-        var before = git.files().stream().filter(this::isOwn).map(git::contract).toList();
+        var files = new TreeMap<Path, Contract>();
+        git.files().stream().filter(this::isOwn).forEach(it -> files.put(it, git.contract(it)));
+        var before = List.copyOf(files.values());
         var modules = ModuleContract.of(project);
         var report = new Report(revision, Candidate.accepted(project));
         report.notSeen("what runs, and in which order you deploy");
@@ -25,7 +34,19 @@ public record RevisionCheck(Project project, Shell shell, String revision) {
         } else if (before.stream().anyMatch(it -> it.format() == Contract.FIRST_FORMAT)) {
             report.notSeen("the access rules, queues and jobs of " + revision);
         }
-        breaks(before, modules).forEach(it -> judge(it, report));
+        var moves = movesSince(before, modules);
+        for (var broken : breaks(files, modules, Candidate.of(service))) {
+            moves.stream()
+                    .filter(it -> broken.isRemoval() && it.name().equals(broken.name()))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            it ->
+                                    report.warn(
+                                            it.summary()
+                                                    + ". Deploy that first, and then the services"
+                                                    + " that call it."),
+                            () -> judge(broken, report));
+        }
         NameComparison.between(
                         before.stream().flatMap(it -> it.names().stream()).toList(),
                         modules.stream().flatMap(it -> it.names().stream()).toList())
@@ -35,13 +56,28 @@ public record RevisionCheck(Project project, Shell shell, String revision) {
 
     /** The service's folder also covers modules that were renamed or removed since. */
     private boolean isOwn(Path file) {
+        var project = service.project();
         return file.startsWith(project.home())
                 || project.modules().stream().anyMatch(it -> file.startsWith(it.resources()));
     }
 
-    private static List<Break> breaks(List<Contract> before, List<ModuleContract> modules) {
-        var old = before.stream().flatMap(it -> it.sections().stream()).toList();
-        var now = modules.stream().flatMap(it -> it.current().sections().stream()).toList();
+    private static List<MovedRoute> movesSince(
+            List<Contract> before, List<ModuleContract> modules) {
+        var earlier = before.stream().flatMap(it -> MovedRoute.notedIn(it).stream()).toList();
+        return modules.stream()
+                .flatMap(it -> MovedRoute.notedIn(it.released()).stream())
+                .filter(it -> !earlier.contains(it))
+                .toList();
+    }
+
+    private List<Break> breaks(
+            Map<Path, Contract> before, List<ModuleContract> modules, Candidate program) {
+        var old =
+                before.entrySet().stream()
+                        .flatMap(it -> relevant(it.getKey(), it.getValue(), program))
+                        .toList();
+        var now =
+                modules.stream().flatMap(it -> relevant(it.file(), it.current(), program)).toList();
         boolean isHttpOnly =
                 modules.stream()
                         .filter(
@@ -52,6 +88,33 @@ public record RevisionCheck(Project project, Shell shell, String revision) {
                                                 .isEmpty())
                         .allMatch(it -> it.released().isHttpOnly());
         return Sections.breaks(old, now, isHttpOnly);
+    }
+
+    /** Of another service's interface, only the methods that this program calls concern it. */
+    private Stream<Section> relevant(Path file, Contract contract, Candidate program) {
+        if (!isOfAnotherService(file)) {
+            return contract.sections().stream();
+        }
+        return contract.sections().stream()
+                .flatMap(
+                        it ->
+                                it.kind() != Section.Kind.SERVICE
+                                                || !Sections.matching(List.of(it), program.served())
+                                                        .isEmpty()
+                                        ? Stream.of(it)
+                                        : calledPart(it, program));
+    }
+
+    private static Stream<Section> calledPart(Section other, Candidate program) {
+        return Stream.of(Sections.only(other, method -> program.calls(other, method)))
+                .filter(it -> !it.operations().isEmpty());
+    }
+
+    private boolean isOfAnotherService(Path file) {
+        var home = service.project().home();
+        return SystemFolder.around(home).stream()
+                .flatMap(it -> it.modules().stream())
+                .anyMatch(it -> !it.equals(home) && file.startsWith(SystemFolder.apiOf(it)));
     }
 
     private void judge(Break broken, Report report) {
