@@ -65,12 +65,12 @@ record Ledger(Database database, LedgerEvents events, Path folder)
     }
 
     private void hangAroundCommit(String work) {
-        hang("uncommitted-" + work);
-        database.afterCommit(() -> hang("committed-" + work));
+        hang(folder, "uncommitted-" + work);
+        database.afterCommit(() -> hang(folder, "committed-" + work));
     }
 
     /** Once the test has asked for it, the first thread at each place stays there for good. */
-    private void hang(String place) {
+    static void hang(Path folder, String place) {
         try {
             if (Files.exists(folder.resolve("hang"))) {
                 Files.createFile(folder.resolve(place));

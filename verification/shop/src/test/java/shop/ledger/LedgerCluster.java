@@ -56,7 +56,7 @@ final class LedgerCluster implements AutoCloseable {
         return "127.0.0.1:" + redisPort;
     }
 
-    private static String flag(String setting) {
+    static String flag(String setting) {
         return setting.replace("GDD_", "--").replace('_', '-').toLowerCase(Locale.ROOT);
     }
 

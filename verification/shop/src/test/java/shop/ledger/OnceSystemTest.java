@@ -25,15 +25,7 @@ class OnceSystemTest {
     private static final String EARLIER_RELEASE = "35a8834d0";
 
     /** Starts at once, while packing needs the release's zip and a minute. */
-    private static final List<String> UNPACKED =
-            List.of(
-                    Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:+UseSerialGC",
-                    "-Xmx128m",
-                    "-cp",
-                    System.getProperty("java.class.path"),
-                    Ledger.class.getName());
+    private static final List<String> UNPACKED = java(Ledger.class);
 
     private static final String QUICK_TAKEOVER = "GDD_REDIS_TAKEOVER=2s";
 
@@ -130,6 +122,17 @@ class OnceSystemTest {
         loseResponses(old, writers);
         old.stop();
         cluster.remove(old);
+    }
+
+    static List<String> java(Class<?> main) {
+        return List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-Xmx128m",
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName());
     }
 
     /** One at a time, because a client gives up on a call that loses all its attempts. */

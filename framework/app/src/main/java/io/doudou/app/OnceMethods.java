@@ -2,6 +2,7 @@ package io.doudou.app;
 
 import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
+import io.doudou.call.once.OnceStore;
 import io.doudou.http.OnceCall;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -22,13 +23,20 @@ record OnceMethods(Resources resources) implements Feature {
         plan.changeServices(routes -> hasAny(routes) ? withStore(routes) : routes);
     }
 
+    @Override
+    public void start(ServerPlan plan) {
+        resources.onceStore().ifPresent(OnceStore::requireKnownHandlers);
+    }
+
     private static boolean hasAny(Routes routes) {
         return routes.list().stream().anyMatch(Route::isOnce);
     }
 
     private Routes withStore(Routes routes) {
         var store = resources.onceStore().orElseThrow(() -> noStore(routes));
-        return OnceCall.runBy(new OnceRunner(store), routes);
+        return OnceCall.runByEach(
+                route -> new OnceRunner(store.forHandler(route.method() + " " + route.path())),
+                routes);
     }
 
     private static IllegalArgumentException noStore(Routes routes) {

@@ -86,6 +86,7 @@ record PublicDescription(
                 .putIfNotEmpty("procedure", procedurePath(route, owner))
                 .putIfNotEmpty("access", route.access().map(PublicDescription::rule).orElse(""))
                 .put("idempotent", route.isIdempotent())
+                .put("once", route.isOnce())
                 .put("wholeBody", Endpoint.intake(route) == Endpoint.Intake.WHOLE)
                 .put("streaming", route.isStreaming());
     }

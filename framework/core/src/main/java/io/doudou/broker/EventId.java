@@ -1,5 +1,7 @@
 package io.doudou.broker;
 
+import io.doudou.call.once.OnceScope;
+
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.UUID;
@@ -49,7 +51,8 @@ final class EventId {
     static void write(SortedMap<String, String> header, byte[] body) {
         header.remove(HEADER);
         // Not the program's generator of random numbers: a seeded one repeats itself.
-        var value = UUID.randomUUID() + " " + EventOrigin.checksum(body);
+        var id = OnceScope.current().map(it -> it.eventId(body)).orElseGet(UUID::randomUUID);
+        var value = id + " " + EventOrigin.checksum(body);
         var list = MessageScopeHeaders.listForEarlierReleases(header);
         int added =
                 HEADER.length()

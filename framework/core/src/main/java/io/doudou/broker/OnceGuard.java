@@ -49,7 +49,7 @@ final class OnceGuard implements Handler.Guard {
                             "another member is still handling this event of " + handler.title());
             case OnceStore.OtherArguments _ ->
                     throw new IllegalStateException(
-                            "the id of an event of %s is stored with a fingerprint"
+                            "an event of %s has no tenant, but the id of one that had a tenant: publish it with its tenant, or with another id"
                                     .formatted(handler.title()));
         }
     }

@@ -141,6 +141,7 @@ public final class SubscriptionPlan {
                     "the subscription of %s has once(), but no database for the ids of its events: call app.use(Inbox.of(database)), and subscribe with app.subscribe"
                             .formatted(handler.title()));
         }
-        return new OnceGuard(handler, queue.get(), store.get(), onRepeat);
+        return new OnceGuard(
+                handler, queue.get(), store.get().forHandler(handler.topic()), onRepeat);
     }
 }

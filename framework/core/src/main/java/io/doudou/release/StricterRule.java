@@ -187,7 +187,20 @@ public enum StricterRule {
     CLIENT_CERTIFICATES(
             "0.5.0",
             "at the start: an unusable GDD_CLIENT_TLS_KEY; and wider trust: clients trust the JDK's"
-                    + " authorities beside GDD_CLIENT_TRUST");
+                    + " authorities beside GDD_CLIENT_TRUST"),
+    INNODB_READ_COMMITTED(
+            "0.5.0",
+            "no error, but fewer locks: on MySQL and MariaDB a transaction is read committed, as on"
+                    + " PostgreSQL, unless it or the URL names a level"),
+    ONCE_TERMS(
+            "0.5.0",
+            "at run time, with @Once or once(): a transaction whose terms the inbox does not have"
+                    + " is refused; such work takes only a part of the pool, and may idle for a"
+                    + " minute"),
+    ONCE_CHAINS(
+            "0.5.0",
+            "no error, but other keys: with @Once or once(), the keys of calls and the ids of"
+                    + " events are the same in each attempt");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

@@ -222,6 +222,10 @@ final class ConnectionPool implements AutoCloseable {
         return new PoolMetrics(database).of(pool);
     }
 
+    int connectionsMax() {
+        return source.getMaximumPoolSize();
+    }
+
     boolean hasOutage() {
         return connector.outage().isPresent();
     }

@@ -9,6 +9,7 @@ import io.doudou.data.engine.Interrupts;
 import io.doudou.figure.Metric;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
+import io.doudou.release.StricterRule;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
@@ -34,6 +35,7 @@ final class Connections implements AutoCloseable {
     private final @Nullable TakenSource taken;
     private final SerialTurns serialTurns;
     private final CommitTurns commitTurns;
+    private final boolean lowersIsolation;
     private final Ticker ticker = Ticker.system();
     private final Workers workers = new Workers(ticker);
     private final UnendedTransactions unended = new UnendedTransactions(workers, ticker);
@@ -72,7 +74,12 @@ final class Connections implements AutoCloseable {
         this.stalled =
                 new StalledResponses(settings.get(DatabaseOptions.READER_TIMEOUT), workers, ticker);
         driver.observe(this::watch);
-        var connector = new RetryingConnector(driver.plain(), driver::getConnection, ticker);
+        this.lowersIsolation =
+                dialect.isMySql()
+                        && taken == null
+                        && !UsualIsolation.isIn(address.url())
+                        && StricterRule.INNODB_READ_COMMITTED.binds(settings);
+        var connector = new RetryingConnector(driver.plain(), this::open, ticker);
         this.pool = pool(connector, dialect, connectionsMax, timeout, taken);
         this.userRotation = new UserRotation(driver, pool, ticker);
     }
@@ -94,6 +101,17 @@ final class Connections implements AutoCloseable {
             taken.configure(config);
         }
         return new ConnectionPool(config, connector, dialect, ticker);
+    }
+
+    private Connection open() throws SQLException {
+        return lowersIsolation
+                ? UsualIsolation.lower(driver.getConnection())
+                : driver.getConnection();
+    }
+
+    /** Whether transactions are read committed where the server would make them repeatable read. */
+    boolean lowersIsolation() {
+        return lowersIsolation;
     }
 
     private void watch(DriverSource.Login login) {
@@ -153,6 +171,10 @@ final class Connections implements AutoCloseable {
         } finally {
             unobserved = null;
         }
+    }
+
+    int connectionsMax() {
+        return pool.connectionsMax();
     }
 
     boolean hasConnection() {

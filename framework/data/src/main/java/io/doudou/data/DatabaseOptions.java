@@ -3,6 +3,7 @@ package io.doudou.data;
 import io.doudou.api.Api;
 import io.doudou.option.Option;
 
+import java.net.URL;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -116,6 +117,15 @@ public final class DatabaseOptions {
             Option.duration("GDD_DB_INBOX_EVENT_TTL", Duration.ofDays(14))
                     .within(Duration.ofMinutes(1), Duration.ofDays(3650));
 
+    /**
+     * How long a method with {@code @Once}, or a receiver with {@code once()}, may go without a
+     * statement before a database server ends its transaction. A later deadline of its call counts
+     * instead. A longer time allows slower work, but a frozen node keeps its keys that long.
+     */
+    public static final Option<Duration> INBOX_IDLE_TIMEOUT =
+            Option.duration("GDD_DB_INBOX_IDLE_TIMEOUT", Duration.ofMinutes(1))
+                    .within(Duration.ofSeconds(1), Duration.ofDays(1));
+
     /** All database options, for documentation and for warnings about unknown settings. */
     public static final List<Option<?>> ALL =
             List.of(
@@ -136,7 +146,8 @@ public final class DatabaseOptions {
                     SQL_LOG,
                     SQL_LOG_VALUES,
                     INBOX_CALL_TTL,
-                    INBOX_EVENT_TTL);
+                    INBOX_EVENT_TTL,
+                    INBOX_IDLE_TIMEOUT);
 
     private DatabaseOptions() {}
 

@@ -4,6 +4,7 @@ import io.doudou.data.ConstraintViolated.Rule;
 import io.doudou.data.engine.FailureCodes;
 import io.doudou.data.engine.Interrupts;
 import io.doudou.fault.Cancelled;
+import io.doudou.fault.ServiceException;
 
 import java.sql.SQLException;
 
@@ -97,6 +98,24 @@ final class Failures {
         return FailureCodes.isInvalidText(failure, message)
                 ? new ValueOutOfRange(refused)
                 : refused;
+    }
+
+    /**
+     * The failure that ends a transaction, if a library has wrapped one; else the library's own.
+     */
+    static RuntimeException behindLibrary(RuntimeException failure) {
+        if (failure instanceof DatabaseException || failure instanceof ServiceException) {
+            return failure;
+        }
+        for (var cause : FailureCodes.causes(failure).limit(10).toList()) {
+            if (cause instanceof TranslatedFailure translated) {
+                return translated.translation();
+            }
+            if (cause instanceof SQLException sql && FailureCodes.isConflict(sql)) {
+                return new TransactionConflict(String.valueOf(sql.getMessage()), failure);
+            }
+        }
+        return failure;
     }
 
     private static Rule rule(String state, String message) {

@@ -12,6 +12,7 @@ import io.doudou.option.Settings;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Runs the framework's own statements, on which the other nodes of a service depend. */
@@ -35,13 +36,17 @@ public final class Housekeeping {
      * transaction of the program, that one's settings apply.
      */
     public static <T> T transaction(Database database, Supplier<T> work) {
-        if (database.transactions().current() != null || database.connections().isHeld()) {
+        var session = database.transactions().current();
+        if (session != null) {
+            return session.nestedWithoutTerms(work::get);
+        }
+        if (database.connections().isHeld()) {
             return database.transaction(() -> work.get());
         }
         return database.transaction(
                 TERMS,
                 () -> {
-                    limit(database);
+                    limit(database, IDLE_SECONDS, _ -> true);
                     return work.get();
                 });
     }
@@ -70,7 +75,49 @@ public final class Housekeeping {
      * would commit it is refused, and a write to another database is logged.
      */
     public static <T> T inSoleTransaction(Database database, Callable<T> work) throws Exception {
-        return SoleTransaction.call(database.transactions(), work::call);
+        return inSoleTransaction(database, "the handler", Transaction.PLAIN, false, work);
+    }
+
+    /**
+     * As above, in a transaction with these terms.
+     *
+     * @param isStrict whether a nested transaction that needs other terms is refused
+     */
+    public static <T> T inSoleTransaction(
+            Database database, String name, Transaction terms, boolean isStrict, Callable<T> work)
+            throws Exception {
+        return new SoleTransaction(database.transactions(), name, terms, isStrict).call(work);
+    }
+
+    /** Makes a server end the current transaction after this time without a statement. */
+    public static void limitIdleTime(Database database, int seconds) {
+        if (!database.connections().isHeld()) {
+            limit(database, seconds, name -> !name.contains("lock") && !name.startsWith("net_"));
+        }
+    }
+
+    /**
+     * Gives a transaction that a library runs the attempts of these terms, and the exceptions of
+     * this package.
+     */
+    public static <T> T inLibraryTransaction(
+            Database database, Transaction terms, Callable<T> transaction) throws Exception {
+        var tries = isInTransaction(database) ? terms.attempts(1) : terms;
+        return database.transactions()
+                .retrying(
+                        tries,
+                        () -> {
+                            try {
+                                return transaction.call();
+                            } catch (RuntimeException failure) {
+                                throw Failures.behindLibrary(failure);
+                            }
+                        });
+    }
+
+    /** The size of the pool. */
+    public static int connectionsMax(Database database) {
+        return database.connections().connectionsMax();
     }
 
     /** Whether the statements of this thread join a transaction. */
@@ -83,22 +130,26 @@ public final class Housekeeping {
         return database.settings();
     }
 
-    private static void limit(Database database) {
+    private static void limit(Database database, int idleSeconds, Predicate<String> isWanted) {
         if (database.dialect().engine() instanceof ServerEngine server) {
-            var limits = server.transactionLimits(IDLE_SECONDS, LOCK_SECONDS);
+            var limits = server.transactionLimits(idleSeconds, LOCK_SECONDS);
             var changes = Objects.requireNonNull(database.transactions().current()).changes();
-            execute(database, sql(database, limits, limits.assignment()));
+            execute(database, sql(database, limits, limits.assignment(), isWanted));
             limits.restoration()
-                    .flatMap(form -> sql(database, limits, form))
+                    .flatMap(form -> sql(database, limits, form, isWanted))
                     .ifPresent(changes::undoWith);
         }
     }
 
     /** A statement about those limits that the URL does not set. */
     private static Optional<String> sql(
-            Database database, ServerEngine.TransactionLimits limits, String form) {
+            Database database,
+            ServerEngine.TransactionLimits limits,
+            String form,
+            Predicate<String> isWanted) {
         var list =
                 limits.seconds().entrySet().stream()
+                        .filter(limit -> isWanted.test(limit.getKey()))
                         .filter(limit -> !database.connections().limits().mentions(limit.getKey()))
                         .map(limit -> form.formatted(limit.getKey(), limit.getValue()))
                         .collect(joining(", "));

@@ -303,6 +303,7 @@ final class LentConnection implements InvocationHandler {
         }
         session.beforeStatement();
         refuseControl(sql);
+        session.checkGapLocks(sql);
         noteChanges(sql);
         if (session.libraries().count() > 0 && hasStatement(sql, SqlEffect::writes)) {
             session.libraries().noteWrite(control);

@@ -62,7 +62,9 @@ final class Session {
     private int abortedLevel;
 
     private @Nullable SQLException noted;
+    private @Nullable GapLocks gapLocks;
     private int depth;
+    private int statements;
     private int readOnlyParts;
     private int isolationLevel;
     private int implicitCommits;
@@ -163,9 +165,21 @@ final class Session {
 
     /** As {@link #connection}, for the statements of DAOs, which no {@link LentConnection} sees. */
     Connection directConnection() {
-        return libraries.count() == 0
-                ? connection()
-                : ConnectionProxy.of(connection(), this::noteWrite);
+        var checked = gapLocks == null ? connection() : ConnectionProxy.of(connection(), gapLocks);
+        return libraries.count() == 0 ? checked : ConnectionProxy.of(checked, this::noteWrite);
+    }
+
+    /** Warns if the program's SQL may need the level that its server would have chosen. */
+    void checkGapLocks(String sql) {
+        if (!connections.lowersIsolation() || terms.isolation().isPresent()) {
+            return;
+        }
+        if (GapLocks.isLock(sql) && isolationLevel() == Connection.TRANSACTION_READ_COMMITTED) {
+            gapLocks = gapLocks == null ? new GapLocks(connections.callSiteWarnings()) : gapLocks;
+            gapLocks.add(sql);
+        } else if (gapLocks != null) {
+            gapLocks.check(sql);
+        }
     }
 
     private StatementListener.Run noteWrite(StatementListener.Execution execution) {
@@ -225,6 +239,12 @@ final class Session {
     void beforeStatement() {
         requireActive();
         isUsed = true;
+        statements++;
+    }
+
+    /** Grows with each statement and each nested transaction. */
+    int statements() {
+        return statements;
     }
 
     /** Throws if the transaction was aborted, or is aborted now by an interrupt. */
@@ -368,18 +388,29 @@ final class Session {
         return result;
     }
 
+    /** A nested transaction of the framework, which has no terms to keep. */
+    <T extends @Nullable Object, X extends Throwable> T nestedWithoutTerms(CallableOp<T, X> work)
+            throws X {
+        return run(nest(Transaction.PLAIN, false), work);
+    }
+
     /** Begins a nested transaction. */
     Nested nest() {
         return nest(Transaction.PLAIN);
     }
 
     Nested nest(Transaction wanted) {
+        var sole = SoleTransaction.of(this);
+        if (sole == null) {
+            NestedTerms.check(wanted, terms, this, connections.callSiteWarnings());
+        } else {
+            sole.check(wanted);
+        }
         return nest(wanted, false);
     }
 
     private Nested nest(Transaction wanted, boolean isStatement) {
         beforeStatement();
-        NestedTerms.check(wanted, terms, this, connections.callSiteWarnings());
         try {
             boolean isRefused =
                     !dialect.engine().hasReadOnlySavepoints()

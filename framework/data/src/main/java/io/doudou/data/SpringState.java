@@ -49,7 +49,8 @@ interface SpringState {
     static SQLException begunInside() {
         return new SQLException(
                 "Spring cannot begin a transaction inside one that it did not begin: begin the"
-                        + " outer one with @Transactional or TransactionTemplate, which DAOs and"
-                        + " the outbox join");
+                    + " outer one with @Transactional or TransactionTemplate, which DAOs and the"
+                    + " outbox join; for @Once and once(), replace Inbox.of with"
+                    + " SpringInbox.of(database, transactionManager)");
     }
 }

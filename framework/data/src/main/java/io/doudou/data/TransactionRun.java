@@ -16,9 +16,14 @@ record TransactionRun(
     private static final Backoff BACKOFF = Backoff.ofMillis(20, 640);
 
     <T extends @Nullable Object, X extends Throwable> T call(CallableOp<T, X> work) throws X {
+        return retrying(() -> once(work));
+    }
+
+    <T extends @Nullable Object, X extends Throwable> T retrying(CallableOp<T, X> transaction)
+            throws X {
         for (int attempt = 1; ; attempt++) {
             try {
-                return once(work);
+                return transaction.call();
             } catch (TransactionConflict conflict) {
                 if (attempt >= terms.attemptsMax()) {
                     throw conflict;

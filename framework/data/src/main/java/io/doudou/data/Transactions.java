@@ -32,7 +32,23 @@ final class Transactions {
         var session = current();
         return session == null
                 ? new TransactionRun(this, terms, connections.ticker(), jitter).call(work)
-                : session.nested(terms, work);
+                : nested(session, terms, work);
+    }
+
+    private static <T extends @Nullable Object, X extends Throwable> T nested(
+            Session session, Transaction terms, CallableOp<T, X> work) throws X {
+        T result = session.nested(terms, work);
+        var sole = SoleTransaction.of(session);
+        if (sole != null && !terms.isReadOnly() && !session.isNested()) {
+            sole.noteOwnTransaction();
+        }
+        return result;
+    }
+
+    /** Runs a whole transaction, and again after a conflict. */
+    <T extends @Nullable Object, X extends Throwable> T retrying(
+            Transaction terms, CallableOp<T, X> transaction) throws X {
+        return new TransactionRun(this, terms, connections.ticker(), jitter).retrying(transaction);
     }
 
     void afterCommit(Runnable action) {

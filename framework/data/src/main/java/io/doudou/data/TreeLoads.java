@@ -2,6 +2,7 @@ package io.doudou.data;
 
 import io.doudou.data.TableSql.Statement;
 
+import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
@@ -54,8 +55,16 @@ final class TreeLoads {
                         : new Statement(
                                 sql.byKeys(keys.size()),
                                 IntStream.rangeClosed(1, keys.size()).toArray());
-        // MySQL would show the children of an older snapshot.
-        return load(dialect.isMySql() ? query.forUpdate() : query, keys);
+        return load(mayHaveOldSnapshot() ? query.forUpdate() : query, keys);
+    }
+
+    /** Only then do the children need locks, which cover gaps too, and so may deadlock. */
+    private boolean mayHaveOldSnapshot() {
+        var session = rows.statements().transactions().current();
+        return dialect.isMySql()
+                && (session == null
+                        || rows.statements().connections().isHeld()
+                        || session.isolationLevel() != Connection.TRANSACTION_READ_COMMITTED);
     }
 
     private List<TreeNode> load(Statement query, List<Object> keys) {

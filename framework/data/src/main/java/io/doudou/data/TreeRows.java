@@ -22,7 +22,11 @@ import java.util.stream.Gatherers;
  */
 final class TreeRows<R, K> {
 
-    private static final int MYSQL_ATTEMPTS = 3;
+    /**
+     * At repeatable read, the locks of two lists may cover one gap of an index, and deadlock in it.
+     */
+    private static final Transaction ON_MYSQL =
+            Transaction.PLAIN.isolated(Transaction.Isolation.READ_COMMITTED).attempts(3);
 
     private final Dao<R, K> dao;
     private final Statements statements;
@@ -80,21 +84,21 @@ final class TreeRows<R, K> {
     }
 
     private Optional<R> insert(R row, Function<TreeNode, Optional<TreeNode>> insertRoot) {
-        var node = root.node(dao, row);
-        return statements.atomically(
-                () ->
-                        insertRoot
-                                .apply(node)
-                                .map(
-                                        added ->
-                                                withChildren(List.of(node), List.of(added))
-                                                        .getFirst()));
+        return atomically(
+                () -> {
+                    var node = root.node(dao, row);
+                    return insertRoot
+                            .apply(node)
+                            .map(added -> withChildren(List.of(node), List.of(added)).getFirst());
+                });
     }
 
     List<R> insertAll(List<R> rows) {
-        var nodes = rows.stream().map(row -> root.node(dao, row)).toList();
-        return statements.atomically(
-                () -> withChildren(nodes, new RowInserts<>(roots.rows()).insertAll(nodes)));
+        return atomically(
+                () -> {
+                    var nodes = rows.stream().map(row -> root.node(dao, row)).toList();
+                    return withChildren(nodes, new RowInserts<>(roots.rows()).insertAll(nodes));
+                });
     }
 
     private List<R> withChildren(List<TreeNode> wanted, List<TreeNode> inserted) {
@@ -188,11 +192,10 @@ final class TreeRows<R, K> {
         return roots.rows().deleteAll(keys);
     }
 
-    /** On MySQL the locks of two lists may cover one gap of an index, and deadlock in it. */
     private <T extends @Nullable Object> T atomically(Supplier<T> work) {
         var transactions = statements.transactions();
         return statements.dialect().isMySql() && transactions.current() == null
-                ? transactions.call(Transaction.PLAIN.attempts(MYSQL_ATTEMPTS), work::get)
+                ? transactions.call(ON_MYSQL, work::get)
                 : statements.atomically(work::get);
     }
 

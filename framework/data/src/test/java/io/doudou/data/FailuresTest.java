@@ -31,6 +31,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 /** Database failures map to exceptions that tell the caller how to recover. */
 class FailuresTest {
 
+    /** The MySQL of these tests is too old to enforce a check. */
+    @Test
+    void mySqlReportsAViolatedCheckWithoutTheUsualState() {
+        var failure =
+                new SQLException("Check constraint 'stock_chk_1' is violated.", "HY000", 3819);
+
+        assertThat(Failures.inTransaction(failure))
+                .isInstanceOfSatisfying(
+                        ConstraintViolated.class,
+                        it -> assertThat(it.rule()).isEqualTo(ConstraintViolated.Rule.CHECK));
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"H2", "SQLITE"})
     void aViolatedConstraintIsNamed(Dialect dialect) {

@@ -18,6 +18,7 @@ import io.doudou.http.Passing;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.option.Settings;
+import io.doudou.testkit.FreePort;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
@@ -45,7 +46,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-/** Typed clients and the gateway repeat a call only among nodes that announce {@code @Once}. */
+/** Typed clients and the gateway repeat a call only among nodes that promise {@code @Once}. */
 class OnceRetriesTest {
 
     private static final String KEY = "Idempotency-Key";
@@ -210,13 +211,55 @@ class OnceRetriesTest {
     }
 
     @Test
-    void aFixedAddressAnnouncesNothingAndGetsNoRetry() {
+    void aNodeAtAFixedAddressIsAskedAndGetsTheRetry() {
         var client = PaymentsClient.of(CLUSTER.caller("payments", "http", single));
+        var account = newId();
         FAILS_AFTER_COMMIT.set(true);
 
-        assertThatThrownBy(() -> client.postPayment(new Payment(newId(), 5)))
-                .hasMessageContaining("node.failed");
-        assertThat(REACHED).hasSize(1);
+        assertThat(client.postPayment(new Payment(account, 5)).text()).isEqualTo(account);
+        assertThat(REACHED).hasSize(2);
+        assertThat(BANK.writes(account)).isOne();
+    }
+
+    @Test
+    void noRetryRunsAtAnOldNodeThatHasTakenTheAddressOfANewOne() {
+        var port = "--port=" + FreePort.find();
+        var nodes =
+                new ArrayList<>(
+                        List.of(serve("new", Application.from(port), PaymentsRoutes.of(BANK))));
+        var account = newId();
+        try (var caller =
+                Application.from(
+                        "--payments=" + nodes.getFirst().address(), "--client-timeout=1m")) {
+            caller.callFilter(
+                    (attempt, next) -> {
+                        next.run();
+                        if (nodes.size() == 1) {
+                            nodes.getFirst().close();
+                            nodes.add(serve("old", Application.from(port), earlierVersion()));
+                            throw new Unknown("the response was lost");
+                        }
+                    });
+            var client = PaymentsClient.of(caller);
+
+            assertThatThrownBy(() -> client.postPayment(new Payment(account, 5)))
+                    .isInstanceOf(Unknown.class);
+            client.postPayment(new Payment(newId(), 5));
+        } finally {
+            nodes.forEach(Application::close);
+        }
+        assertThat(BANK.writes(account)).isOne();
+        assertThat(REACHED).containsExactly("new", "old");
+    }
+
+    @Test
+    void theGatewayRepeatsNoRequestWithoutAKeyEvenIfTheMethodIsIdempotent() throws Exception {
+        awaitBoth(account -> post("/pair", account).statusCode() == 200);
+        var account = newId();
+        FAILS_AFTER_COMMIT.set(true);
+
+        assertThat(send("/pair/invoice", account).statusCode()).isEqualTo(503);
+        assertThat(BANK.writes(account)).isOne();
     }
 
     @Test
@@ -319,8 +362,13 @@ class OnceRetriesTest {
 
     private static HttpResponse<String> post(String root, String account, String... headers)
             throws Exception {
+        return send(root + "/payment", account, headers);
+    }
+
+    private static HttpResponse<String> send(String path, String account, String... headers)
+            throws Exception {
         var request =
-                HttpRequest.newBuilder(URI.create(front.address() + root + "/payment"))
+                HttpRequest.newBuilder(URI.create(front.address() + path))
                         .version(HttpClient.Version.HTTP_1_1)
                         .header("Content-Type", "application/json")
                         .POST(

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * A call of a method with {@link io.doudou.service.Once}, as its generated handler describes it
@@ -54,8 +55,16 @@ public final class OnceCall {
      * Returns routes whose calls go to this runner. Other routes than such calls' are unchanged.
      */
     public static Routes runBy(Runner runner, Routes routes) {
+        return runByEach(_ -> runner, routes);
+    }
+
+    /** As above, with a runner for each route. */
+    public static Routes runByEach(Function<Route, Runner> runners, Routes routes) {
         return routes.withEach(
-                route -> route.isOnce() ? route.with(runBy(runner, route.handler())) : route);
+                route ->
+                        route.isOnce()
+                                ? route.with(runBy(runners.apply(route), route.handler()))
+                                : route);
     }
 
     private static Handler runBy(Runner runner, Handler handler) {

@@ -40,6 +40,22 @@ public interface OnceStore {
         }
     }
 
+    /**
+     * The store for one handler, which may have terms of its own. Asked at startup.
+     *
+     * @param name the verb and path of a method, or a topic
+     */
+    default OnceStore forHandler(String name) {
+        return this;
+    }
+
+    /**
+     * Ends the startup, after all calls of {@link #forHandler}.
+     *
+     * @throws IllegalArgumentException if the store has terms for an unknown name
+     */
+    default void requireKnownHandlers() {}
+
     /** What became of the work. */
     sealed interface Outcome {}
 

@@ -65,6 +65,8 @@ public final class FailureCodes {
     private static final int MYSQL_WRONG_TEXT = 1366;
 
     /** MySQL's error code for an invalid enum value. */
+    private static final int MYSQL_CHECK = 3819;
+
     private static final int MYSQL_TRUNCATED = 1265;
 
     /** As {@link #MYSQL_WRONG_TEXT}, where a column is compared. */
@@ -168,6 +170,7 @@ public final class FailureCodes {
 
     public static boolean isViolation(SQLException failure) {
         return state(failure).startsWith("23")
+                || failure.getErrorCode() == MYSQL_CHECK
                 || isOfSqlite(String.valueOf(failure.getMessage()), "CONSTRAINT");
     }
 

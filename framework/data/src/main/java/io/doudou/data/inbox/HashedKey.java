@@ -23,6 +23,10 @@ final class HashedKey {
         this.hash = hash;
     }
 
+    /** The fingerprint of the {@linkplain #shadow shadow} of an event's key. */
+    private static final byte[] SHADOW = {1};
+
+    /** The key of all releases, for a call or event without a tenant. */
     static HashedKey of(OnceKey key) {
         if (key.fingerprint().length > BYTES) {
             throw new IllegalArgumentException(
@@ -35,6 +39,37 @@ final class HashedKey {
         add(digest, key.owner());
         add(digest, key.id());
         return new HashedKey(key, digest.digest());
+    }
+
+    /** The key of one tenant. */
+    HashedKey of(String tenant) {
+        var digest = sha256();
+        digest.update(hash);
+        add(digest, tenant);
+        return new HashedKey(key, digest.digest());
+    }
+
+    /**
+     * The row that a tenant stores under this key too, for nodes that know no tenants. It is told
+     * from their rows by its fingerprint, which they take for any: a call's is empty, and an
+     * event's is not.
+     */
+    HashedKey shadow() {
+        return new HashedKey(
+                new OnceKey(
+                        kind(),
+                        target(),
+                        key.owner(),
+                        key.id(),
+                        kind() == OnceKey.Kind.CALL ? new byte[0] : SHADOW),
+                hash);
+    }
+
+    /** Whether a row with this fingerprint is the shadow of some tenant's key. */
+    boolean isShadow(byte[] stored) {
+        return kind() == OnceKey.Kind.CALL
+                ? stored.length == 0 && fingerprint().length > 0
+                : Arrays.equals(stored, SHADOW);
     }
 
     private static MessageDigest sha256() {

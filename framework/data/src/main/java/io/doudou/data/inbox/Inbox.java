@@ -3,6 +3,7 @@ package io.doudou.data.inbox;
 import io.doudou.api.Api;
 import io.doudou.api.Experimental;
 import io.doudou.call.once.OnceKey;
+import io.doudou.call.once.OnceScope;
 import io.doudou.call.once.OnceStore;
 import io.doudou.data.Database;
 import io.doudou.data.Transaction;
@@ -13,9 +14,15 @@ import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
 
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Makes calls and events take effect once in a database. Methods with {@code @Once}, and
@@ -27,8 +34,8 @@ import java.util.concurrent.Callable;
  * }</pre>
  *
  * <p>One transaction inserts the key, runs the handler and stores its result. DAOs, jOOQ and the
- * outbox of the same {@code Database} join it, so a crash leaves all of that or nothing. Effects
- * outside this database are not covered.
+ * outbox of the same {@code Database} join it, so a crash leaves all of that or nothing. Its calls
+ * of methods with {@code @Once} get the same keys in each attempt. Other effects are not covered.
  */
 @Api
 @Experimental
@@ -44,11 +51,20 @@ public final class Inbox implements Resource, OnceStore {
     private final InboxSchema schema;
     private final KeyedTransactions transactions;
 
-    private Inbox(Database database, Transaction terms, Ticker ticker) {
+    private final Transaction terms;
+    private final Map<String, Transaction> ownTerms = new ConcurrentHashMap<>();
+    private final Set<String> handlers = ConcurrentHashMap.newKeySet();
+    private final Tenants tenants = new Tenants();
+    private volatile boolean isStarted;
+
+    private Inbox(Database database, Transaction terms, Boundary boundary, Ticker ticker) {
         this.database = database;
+        this.terms = terms;
         this.workers = new Workers(ticker);
         this.schema = new InboxSchema(database);
-        this.transactions = new KeyedTransactions(database, terms, schema, ticker);
+        this.transactions =
+                new KeyedTransactions(
+                        new HandlerTransactions(database, boundary, metrics), schema, ticker);
         new Expiry(database, schema, metrics, workers, ticker).start();
     }
 
@@ -62,7 +78,7 @@ public final class Inbox implements Resource, OnceStore {
 
     /**
      * As {@link #of(Database)}, with the isolation level, timeout and attempts of all its
-     * transactions. A transaction that a handler opens is nested, and cannot choose them.
+     * transactions. {@link #with} chooses them for one handler.
      *
      * @throws IllegalArgumentException if the settings are read-only
      */
@@ -71,19 +87,134 @@ public final class Inbox implements Resource, OnceStore {
     }
 
     static Inbox of(Database database, Transaction terms, Ticker ticker) {
+        var boundary =
+                new Boundary() {
+                    @Override
+                    public <T> T transaction(Transaction chosen, Callable<T> work)
+                            throws Exception {
+                        return database.transaction(chosen, work::call);
+                    }
+                };
+        return of(database, terms, boundary, ticker);
+    }
+
+    static Inbox of(Database database, Transaction terms, Boundary boundary, Ticker ticker) {
+        var inbox = new Inbox(database, writable(terms), boundary, ticker);
+        inbox.schema.awaitFirstAttempt(TABLE_WAIT);
+        return inbox;
+    }
+
+    private static Transaction writable(Transaction terms) {
         if (terms.isReadOnly()) {
             throw new IllegalArgumentException(
                     "an inbox stores keys, so its transactions cannot be read-only");
         }
-        var inbox = new Inbox(database, terms, ticker);
-        inbox.schema.awaitFirstAttempt(TABLE_WAIT);
-        return inbox;
+        return terms;
+    }
+
+    /**
+     * States the isolation level, timeout and attempts of one handler, before the application
+     * starts. They apply to the whole handler, so each attempt runs all of it.
+     *
+     * @param handler the verb and path of a method, such as {@code POST /tickets}, or a topic; the
+     *     start fails if it has no {@code @Once} or {@code once()}
+     * @return this inbox
+     * @throws IllegalArgumentException if the terms are read-only
+     */
+    public Inbox with(String handler, Transaction terms) {
+        requireNotStarted();
+        ownTerms.put(handler, writable(terms));
+        return this;
+    }
+
+    /**
+     * Names metadata that tells tenants apart, before the application starts. Names that contain
+     * {@code tenant}, and {@code org} or {@code organization} with or without {@code x-} and {@code
+     * -id}, always do.
+     *
+     * @return this inbox
+     */
+    public Inbox tenantIn(String metadata) {
+        requireNotStarted();
+        tenants.add(metadata);
+        return this;
+    }
+
+    private void requireNotStarted() {
+        if (isStarted) {
+            throw new IllegalStateException("set up the inbox before the application starts");
+        }
+    }
+
+    /**
+     * An id that is the same in each attempt of the current call or event. Use it in place of a
+     * generated id in what you send to other services.
+     *
+     * @return a random id, with a warning, on a thread that runs no such call or event
+     */
+    public static UUID currentId() {
+        return OnceScope.current()
+                .map(OnceScope::id)
+                .orElseGet(
+                        () -> {
+                            System.getLogger(Inbox.class.getName())
+                                    .log(
+                                            Level.WARNING,
+                                            "Inbox.currentId() is random outside of a method with"
+                                                    + " @Once and a receiver with once()");
+                            return UUID.randomUUID();
+                        });
+    }
+
+    /**
+     * Runs a write that stays although the handler then throws, such as the record of a declined
+     * payment. After a rollback it runs again, in a transaction of its own, so it must only write
+     * to the inbox's database. Outside of a handler it just runs.
+     */
+    public static void keep(Runnable write) {
+        KeptWrites.keep(write);
+    }
+
+    /** For the framework. */
+    @Override
+    public OnceStore forHandler(String name) {
+        handlers.add(name);
+        return new OnceStore() {
+            @Override
+            public Outcome run(OnceKey key, Callable<byte[]> work) throws Exception {
+                return Inbox.this.run(name, key, work);
+            }
+
+            @Override
+            public void runWithoutKey(String target, Callable<?> work) throws Exception {
+                Inbox.this.runWithoutKey(name, work);
+            }
+        };
+    }
+
+    /** For the framework. */
+    @Override
+    public void requireKnownHandlers() {
+        isStarted = true;
+        for (var name : ownTerms.keySet()) {
+            if (!handlers.contains(name)) {
+                throw new IllegalArgumentException(
+                        "the inbox has terms for \"%s\", but only these take effect once: %s"
+                                .formatted(name, new TreeSet<>(handlers)));
+            }
+        }
     }
 
     /** For the framework, which runs the handlers through it. */
     @Override
     public Outcome run(OnceKey key, Callable<byte[]> work) throws Exception {
-        var outcome = transactions.run(HashedKey.of(key), work);
+        return run(key.target(), key, work);
+    }
+
+    private Outcome run(String name, OnceKey key, Callable<byte[]> work) throws Exception {
+        var outcome =
+                transactions.run(
+                        handler(name, key.kind()), HashedKey.of(key), tenants.current(), work);
         metrics.count(key.kind(), outcome);
         return outcome;
     }
@@ -91,7 +222,11 @@ public final class Inbox implements Resource, OnceStore {
     /** For the framework. A call without a key needs no row. */
     @Override
     public void runWithoutKey(String target, Callable<?> work) throws Exception {
-        transactions.runWithoutKey(work);
+        transactions.runWithoutKey(handler(target, OnceKey.Kind.CALL), work);
+    }
+
+    private HandlerTransactions.Handler handler(String name, OnceKey.Kind kind) {
+        return new HandlerTransactions.Handler(name, kind, ownTerms.getOrDefault(name, terms));
     }
 
     /** A health check that fails until the table exists. */

@@ -19,12 +19,17 @@ final class InboxMetrics {
     private final Counts calls = new Counts("call");
     private final Counts events = new Counts("event");
     private final LongAdder expired = new LongAdder();
+    private final LongAdder diverged = new LongAdder();
 
     void count(Kind kind, Outcome outcome) {
         switch (kind) {
             case CALL -> calls.of(outcome).increment();
             case EVENT -> events.of(outcome).increment();
         }
+    }
+
+    void countDiverged() {
+        diverged.increment();
     }
 
     void countExpired(int keys) {
@@ -37,7 +42,14 @@ final class InboxMetrics {
                         "doudou_inbox_expired_total",
                         "Expired keys that this process has deleted.",
                         expired.doubleValue());
-        return Stream.concat(Stream.concat(calls.list(), events.list()), Stream.of(deleted))
+        var doubled =
+                Metric.counter(
+                        "doudou_inbox_diverged_total",
+                        "Attempts that called another service with other arguments than an earlier"
+                                + " attempt.",
+                        diverged.doubleValue());
+        return Stream.concat(
+                        Stream.concat(calls.list(), events.list()), Stream.of(deleted, doubled))
                 .toList();
     }
 

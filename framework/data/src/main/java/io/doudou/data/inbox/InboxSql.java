@@ -5,7 +5,8 @@ import io.doudou.data.Dialect;
 /**
  * The text of the inbox's statements in one dialect.
  *
- * @param insert takes hash, fingerprint, result, lifetime, and on PostgreSQL the number of a lock
+ * @param insert takes hash, fingerprint, result and lifetime; on PostgreSQL also the number of a
+ *     lock, and the seconds that the transaction may idle, unless the server has a limit
  * @param update takes result and hash
  * @param select takes the hash
  * @param delete takes the time, and the largest number of rows
@@ -33,8 +34,12 @@ record InboxSql(String insert, String update, String select, String delete, Stri
     private static String insert(Dialect dialect) {
         return switch (dialect) {
             case POSTGRES ->
-                    "insert into %s select %s where pg_try_advisory_xact_lock(?) on conflict do"
-                            + " nothing";
+"""
+insert into %s select %s where pg_try_advisory_xact_lock(?) and case
+    when current_setting('idle_in_transaction_session_timeout') <> '0' then true
+    else set_config('idle_in_transaction_session_timeout', ?, true) is not null end
+on conflict do nothing\
+""";
             case MARIADB ->
                     "set statement innodb_lock_wait_timeout = %3$s for insert ignore into %1$s"
                             + " values (%2$s)";

@@ -49,23 +49,30 @@ final class InboxTable {
     /**
      * Inserts a key with an empty result, in the current transaction.
      *
-     * @return false if the key is stored, or is being stored
+     * @param idleSeconds after this time without a statement a server ends the transaction; 0:
+     *     never
+     * @return false if the key is stored , or is being stored
      * @throws KeyLocked if the transaction has waited for the key in vain, and must end
      */
-    boolean insert(HashedKey key) {
+    boolean insert(HashedKey key, int idleSeconds) {
+        if (idleSeconds > 0 && dialect != Dialect.POSTGRES) {
+            Housekeeping.limitIdleTime(database, idleSeconds);
+        }
         try {
-            return Housekeeping.essential(database, connection -> insert(connection, key)) == 1;
+            return Housekeeping.essential(
+                            database, connection -> insert(connection, key, idleSeconds))
+                    == 1;
         } catch (ConstraintViolated violated) {
             if (violated.rule() != ConstraintViolated.Rule.UNIQUE) {
                 throw violated;
             }
             return false;
         } catch (StatementRefused refused) {
-            throw isLocked(refused) ? new KeyLocked(refused) : refused;
+            throw isLocked(refused) ? new KeyLocked() : refused;
         }
     }
 
-    private int insert(Connection connection, HashedKey key) throws SQLException {
+    private int insert(Connection connection, HashedKey key, int idleSeconds) throws SQLException {
         try (var statement = connection.prepareStatement(sql.insert())) {
             statement.setBytes(1, key.hash());
             statement.setBytes(2, key.fingerprint());
@@ -73,6 +80,7 @@ final class InboxTable {
             statement.setLong(4, lifetime(key));
             if (dialect == Dialect.POSTGRES) {
                 statement.setLong(5, key.number());
+                statement.setString(6, idleSeconds + "s");
             } else if (dialect == Dialect.MYSQL) {
                 // MySQL has no lock timeout for one statement.
                 statement.setQueryTimeout(LOCK_SECONDS);
@@ -103,24 +111,37 @@ final class InboxTable {
         }
     }
 
-    /** The outcome for a repeat. A key that has expired counts until it is deleted. */
-    Optional<Outcome> find(HashedKey key) {
-        Database.Statement<Optional<Outcome>> query =
+    /** The row of a key. One that has expired counts until it is deleted. */
+    Optional<Row> find(HashedKey key) {
+        Database.Statement<Optional<Row>> query =
                 connection ->
-                        Jdbc.query(connection, sql.select(), row -> outcome(row, key), key.hash())
+                        Jdbc.query(connection, sql.select(), row -> row(row, key), key.hash())
                                 .stream()
                                 .findFirst();
         return Housekeeping.direct(database, query);
     }
 
-    private static Outcome outcome(ResultSet row, HashedKey key) throws SQLException {
+    private static Row row(ResultSet row, HashedKey key) throws SQLException {
         if (row.getInt(1) != FORMAT) {
             throw new IllegalStateException(
                     "%s has taken effect, but its row in %s has format %s, and this release reads only %s: update this node"
                             .formatted(key.target(), InboxSchema.NAME, row.getInt(1), FORMAT));
         }
-        return key.matches(bytes(row, 2)) ? new Repeated(bytes(row, 3)) : new OtherArguments();
+        boolean isShadow = key.isShadow(bytes(row, 2));
+        return new Row(
+                !isShadow && key.matches(bytes(row, 2))
+                        ? new Repeated(bytes(row, 3))
+                        : new OtherArguments(),
+                isShadow);
     }
+
+    /**
+     * A stored key.
+     *
+     * @param outcome for a repeat
+     * @param isShadow whether it only stands for the key of some tenant
+     */
+    record Row(Outcome outcome, boolean isShadow) {}
 
     /** SQLite's driver may read an empty value as null. */
     private static byte[] bytes(ResultSet row, int column) throws SQLException {

@@ -7,7 +7,8 @@ final class KeyLocked extends RuntimeException {
 
     @Serial private static final long serialVersionUID = 1;
 
-    KeyLocked(Throwable cause) {
-        super("another transaction holds the key", cause, false, false);
+    /** Without a cause, which would pass for a conflict. */
+    KeyLocked() {
+        super("another transaction holds the key", null, false, false);
     }
 }

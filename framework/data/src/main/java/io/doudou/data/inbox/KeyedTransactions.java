@@ -1,23 +1,26 @@
 package io.doudou.data.inbox;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.call.once.OnceStore;
 import io.doudou.call.once.OnceStore.Done;
 import io.doudou.call.once.OnceStore.Outcome;
 import io.doudou.call.once.OnceStore.StillRunning;
-import io.doudou.data.Database;
 import io.doudou.data.DatabaseException;
-import io.doudou.data.Housekeeping;
 import io.doudou.data.OutcomeUnknown;
-import io.doudou.data.Transaction;
+import io.doudou.data.inbox.HandlerTransactions.Handler;
 import io.doudou.fault.Cancelled;
 import io.doudou.time.Ticker;
 import io.doudou.time.pace.Backoff;
+
+import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -30,6 +33,10 @@ import java.util.concurrent.ConcurrentHashMap;
  * snapshot may be older than that row. If there is no row, the first attempt is still running, or
  * was rolled back, or its key has just expired. It then pauses without a connection, and tries
  * again.
+ *
+ * A tenant has keys of its own. Nodes of 0.4 know only the key without the tenant, so that one is
+ * inserted too, as a shadow. If it exists and is no shadow, such a node has run the work. If it is
+ * the shadow of another tenant, the attempt goes on without one.
  */
 /** Runs work in the transaction that inserts its key. Thread-safe. */
 final class KeyedTransactions {
@@ -44,26 +51,29 @@ final class KeyedTransactions {
     /** One more than the pool has connections by default. */
     private static final int LOOKUPS_MAX = 11;
 
-    private final Database database;
-    private final Transaction terms;
+    private final HandlerTransactions handlers;
     private final InboxSchema schema;
     private final Ticker ticker;
 
     /** The keys in this process. SQLite's one lock could not tell their repeats from other work. */
     private final Set<HashedKey> running = ConcurrentHashMap.newKeySet();
 
-    KeyedTransactions(Database database, Transaction terms, InboxSchema schema, Ticker ticker) {
-        this.database = database;
-        this.terms = terms;
+    KeyedTransactions(HandlerTransactions handlers, InboxSchema schema, Ticker ticker) {
+
+        this.handlers = handlers;
         this.schema = schema;
         this.ticker = ticker;
     }
 
-    Outcome run(HashedKey key, Callable<byte[]> work) throws Exception {
-        var table = schema.awaitTable();
+    /**
+     * @param tenant empty if there is none
+     */
+    Outcome run(Handler handler, HashedKey key, String tenant, Callable<byte[]> work)
+            throws Exception {
+        var tries = new Attempt(schema.awaitTable(), handler, key, tenant, work);
         long start = ticker.nanos();
         for (int attempt = 1; ; attempt++) {
-            var outcome = tryAlone(new Attempt(table, key, work));
+            var outcome = tryAlone(tries);
             if (outcome.isPresent()) {
                 return outcome.get();
             }
@@ -74,11 +84,13 @@ final class KeyedTransactions {
         }
     }
 
-    void runWithoutKey(Callable<?> work) throws Exception {
-        database.transaction(
-                terms,
-                () -> {
-                    Housekeeping.inSoleTransaction(database, work);
+    /** No key is locked, so the transaction needs no idle limit. */
+    void runWithoutKey(Handler handler, Callable<?> work) throws Exception {
+        handlers.run(
+                handler,
+                UUID.randomUUID().toString().getBytes(UTF_8),
+                run -> {
+                    run.handle(work);
                     return true;
                 });
     }
@@ -103,25 +115,37 @@ final class KeyedTransactions {
         }
     }
 
-    /** One try to insert a key and run its work. */
+    /** Tries to insert a key and run its work. */
     private final class Attempt {
         private final InboxTable table;
         private final HashedKey key;
         private final Callable<byte[]> work;
+        private final Handler handler;
+
+        /** The key without the tenant, as long as it needs a shadow. */
+        private @Nullable HashedKey plain;
+
         private boolean isCommitting;
 
-        Attempt(InboxTable table, HashedKey key, Callable<byte[]> work) {
+        Attempt(
+                InboxTable table,
+                Handler handler,
+                HashedKey key,
+                String tenant,
+                Callable<byte[]> work) {
             this.table = table;
-            this.key = key;
+            this.handler = handler;
+            this.key = tenant.isEmpty() ? key : key.of(tenant);
+            this.plain = tenant.isEmpty() ? null : key;
             this.work = work;
         }
 
         /** Returns nothing while another attempt holds the key. */
         Optional<Outcome> run() throws Exception {
             try {
-                return database.transaction(terms, this::insertAndWork).or(() -> table.find(key));
+                return handlers.run(handler, key.hash(), this::insertAndWork).or(this::find);
             } catch (KeyLocked locked) {
-                return Optional.empty();
+                return besidePlainKey();
             } catch (OutcomeUnknown lost) {
                 if (!isCommitting) {
                     throw lost;
@@ -130,15 +154,35 @@ final class KeyedTransactions {
             }
         }
 
-        private Optional<Outcome> insertAndWork() throws Exception {
+        private Optional<Outcome> besidePlainKey() throws Exception {
+            var row = plain == null ? Optional.<InboxTable.Row>empty() : table.find(plain);
+            if (row.isPresent() && row.get().isShadow()) {
+                plain = null;
+                return run();
+            }
+            return row.map(InboxTable.Row::outcome);
+        }
+
+        private Optional<Outcome> find() {
+            return table.find(key).map(InboxTable.Row::outcome);
+        }
+
+        private Optional<Outcome> insertAndWork(HandlerTransactions.Run run) throws Exception {
             isCommitting = false;
-            var done = table.insert(key) ? Optional.<Outcome>of(work()) : Optional.<Outcome>empty();
+            var done =
+                    table.insert(key, run.idleSeconds())
+                            ? Optional.<Outcome>of(work(run))
+                            : Optional.<Outcome>empty();
             isCommitting = true;
             return done;
         }
 
-        private Done work() throws Exception {
-            byte[] result = Housekeeping.inSoleTransaction(database, work);
+        private Done work(HandlerTransactions.Run run) throws Exception {
+            var shadow = plain == null ? null : plain.shadow();
+            if (shadow != null && !table.insert(shadow, 0)) {
+                throw new KeyLocked();
+            }
+            byte[] result = run.handle(work);
             if (result.length > OnceStore.RESULT_BYTES_MAX) {
                 throw new IllegalStateException(
                         "%s was rolled back, because its result has %s bytes, and the inbox stores up to %s: return less, such as an id"
@@ -147,6 +191,9 @@ final class KeyedTransactions {
             }
             if (result.length > 0) {
                 table.store(key, result);
+                if (shadow != null) {
+                    table.store(shadow, result);
+                }
             }
             return new Done(result);
         }
@@ -173,12 +220,12 @@ final class KeyedTransactions {
         private Optional<Outcome> findAfterLoss() {
             for (int attempt = 1; attempt < LOOKUPS_MAX; attempt++) {
                 try {
-                    return table.find(key);
+                    return find();
                 } catch (OutcomeUnknown _) {
                     // The next connection may work.
                 }
             }
-            return table.find(key);
+            return find();
         }
     }
 }

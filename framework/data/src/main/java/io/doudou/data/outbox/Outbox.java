@@ -10,7 +10,9 @@ import io.doudou.broker.StoredQueue;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.Terms;
 import io.doudou.call.CallScope;
+import io.doudou.call.once.OnceScope;
 import io.doudou.data.Database;
+import io.doudou.data.Housekeeping;
 import io.doudou.data.StatementRefused;
 import io.doudou.data.TransactionConflict;
 import io.doudou.figure.Figure;
@@ -198,7 +200,17 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
     @Override
     public void publish(String topic, Message message) {
         Broker.requireTopic(topic);
-        withTables(() -> store(topic, message.sentIn(CallScope.current())));
+        withTables(() -> store(topic, sent(message)));
+    }
+
+    /**
+     * An event that is rolled back with its attempt needs a new id each time: a key may expire
+     * before it.
+     */
+    private Message sent(Message message) {
+        return Housekeeping.isInTransaction(database)
+                ? OnceScope.outside(() -> message.sentIn(CallScope.current()))
+                : message.sentIn(CallScope.current());
     }
 
     /** Runs an insert, again if it came before the creation of its table. */
@@ -258,8 +270,7 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
 
     void schedule(String topic, Message message, Instant due) {
         Broker.requireTopic(topic);
-        withTables(
-                () -> scheduled.add(topic, key(message), message.sentIn(CallScope.current()), due));
+        withTables(() -> scheduled.add(topic, key(message), sent(message), due));
     }
 
     /**

@@ -5,15 +5,21 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.zaxxer.hikari.HikariDataSource;
 
+import io.doudou.call.once.OnceKey;
+import io.doudou.call.once.OnceStore;
 import io.doudou.data.Database;
 import io.doudou.data.Dialect;
 import io.doudou.data.RolledBack;
 import io.doudou.data.StatementRefused;
+import io.doudou.data.Transaction;
+import io.doudou.data.inbox.Inbox;
+import io.doudou.data.inbox.SpringInbox;
 import io.doudou.testkit.LogLines;
 
 import org.hibernate.jpa.HibernatePersistenceConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -23,12 +29,16 @@ import org.springframework.orm.jpa.vendor.HibernateJpaDialect;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Propagation;
+import org.springframework.transaction.support.AbstractPlatformTransactionManager;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import java.sql.Connection;
+import java.sql.SQLException;
 import java.util.List;
+import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** DAOs follow Spring's propagation, with its transaction managers for JDBC and for JPA. */
 abstract class SpringPropagationContract extends Clinic {
@@ -75,6 +85,83 @@ abstract class SpringPropagationContract extends Clinic {
             SharedEntityManagerCreator.createSharedEntityManager(hibernate()).persist(new Pet(id));
         } else {
             addPet(id);
+        }
+    }
+
+    @Test
+    void transactionsJoinThatOfAnInbox() {
+        withBothManagers(
+                () -> {
+                    assertThatThrownBy(() -> SpringInbox.of(database, manager))
+                            .hasMessageContaining("setValidateExistingTransaction");
+                    ((AbstractPlatformTransactionManager) manager)
+                            .setValidateExistingTransaction(true);
+                    try (var inbox = SpringInbox.of(database, manager)) {
+                        var key = UUID.randomUUID().toString();
+                        failing(
+                                work -> once(inbox, key, work),
+                                () -> {
+                                    spring(Propagation.REQUIRED).around(() -> write(1));
+                                    spring(Propagation.REQUIRES_NEW).around(() -> write(2));
+                                    Inbox.keep(() -> post(3));
+                                });
+                        for (int i = 0; i < 2; i++) {
+                            once(
+                                    inbox,
+                                    key,
+                                    () -> spring(Propagation.REQUIRED).around(() -> write(4)));
+                        }
+                        assertThat(committed()).containsExactly(2, 2, 3, 4, 4);
+                    }
+                });
+    }
+
+    @Test
+    void anInboxKeepsTheTermsOfSpringOrRefusesThem() {
+        withBothManagers(
+                () -> {
+                    ((AbstractPlatformTransactionManager) manager)
+                            .setValidateExistingTransaction(true);
+                    var strict = new TransactionTemplate(manager);
+                    strict.setIsolationLevel(TransactionTemplate.ISOLATION_SERIALIZABLE);
+                    var attempts = new AtomicInteger();
+                    Runnable method =
+                            () ->
+                                    strict.executeWithoutResult(
+                                            _ -> {
+                                                write(attempts.incrementAndGet());
+                                                if (attempts.get() == 1) {
+                                                    throw new CannotAcquireLockException(
+                                                            "planted",
+                                                            new SQLException("planted", "40001"));
+                                                }
+                                            });
+                    try (var inbox = SpringInbox.of(database, manager)) {
+                        inbox.with(
+                                "strict",
+                                Transaction.PLAIN
+                                        .isolated(Transaction.Isolation.SERIALIZABLE)
+                                        .attempts(2));
+                        assertThatThrownBy(() -> once(inbox, "" + UUID.randomUUID(), method))
+                                .hasMessageContaining("isolation level");
+                        once(inbox.forHandler("strict"), "" + UUID.randomUUID(), method);
+                    }
+                    assertThat(committed()).containsExactly(2, 2);
+                });
+    }
+
+    private static void once(OnceStore inbox, String id, Runnable work) {
+        try {
+            inbox.run(
+                    new OnceKey(OnceKey.Kind.CALL, "pay", "", id, new byte[0]),
+                    () -> {
+                        work.run();
+                        return new byte[] {1};
+                    });
+        } catch (RuntimeException failure) {
+            throw failure;
+        } catch (Exception unexpected) {
+            throw new AssertionError(unexpected);
         }
     }
 

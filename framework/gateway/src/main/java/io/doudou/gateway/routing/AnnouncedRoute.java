@@ -4,7 +4,10 @@ import io.doudou.call.HeaderList;
 import io.doudou.gateway.forward.Destination;
 import io.doudou.gateway.forward.Kind;
 import io.doudou.http.dispatch.ForwardedMark;
+import io.doudou.http.text.IdempotencyKey;
 import io.doudou.http.text.MeantRoute;
+import io.doudou.http.text.OnceRoutes;
+import io.doudou.registry.Node;
 
 import java.util.List;
 import java.util.function.IntSupplier;
@@ -60,13 +63,22 @@ record AnnouncedRoute(
         var nodes = (kind == Kind.WEBSOCKET ? sockets : choice).nodes(headers, dice);
 
         var route = claim.route();
+        var isRepeatable =
+                route.idempotent()
+                        && (headers.get(IdempotencyKey.HEADER) != null || !isOnce(nodes));
         return new Routing.Forward(
-                new Destination(
-                        service, nodes, target, "", route.idempotent(), mark, true, null, name),
+                new Destination(service, nodes, target, "", isRepeatable, mark, true, null, name),
                 route.name(),
                 route.method(),
                 route.path().isEmpty() ? route.grpc() : route.path(),
                 route.access(),
                 route.wholeBody() && kind == Kind.HTTP);
+    }
+
+    /** Nodes of 0.4 say it only in the registry. */
+    private boolean isOnce(List<Node> nodes) {
+        return claim.route().once()
+                || (!claim.route().method().equals("GET")
+                        && nodes.stream().anyMatch(it -> OnceRoutes.isAnnounced(it, name)));
     }
 }

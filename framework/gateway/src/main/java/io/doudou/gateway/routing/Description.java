@@ -114,6 +114,7 @@ record Description(long startedMillis, Map<String, Description.Part> services) {
                 hasGrpc ? path(route, "procedure") : "",
                 access(route.at("access").text()),
                 route.at("idempotent").isTrue(),
+                route.at("once").isTrue(),
                 route.at("streaming").isTrue(),
                 route.at("wholeBody").isTrue());
     }

@@ -11,6 +11,7 @@ import java.util.Optional;
  * @param path with the root path; empty if only gRPC can call it
  * @param grpc the path of gRPC calls; empty if gRPC cannot call it
  * @param access the rule that the method declares; roles appear as {@link Access#LOGGED_IN}
+ * @param once whether a version of it has {@code @Once}, so that only a key makes a repeat safe
  * @param wholeBody whether the service reads a body completely before its filters run
  */
 public record PublicRoute(
@@ -20,6 +21,7 @@ public record PublicRoute(
         String grpc,
         Optional<Access> access,
         boolean idempotent,
+        boolean once,
         boolean streaming,
         boolean wholeBody) {
 
@@ -40,6 +42,7 @@ public record PublicRoute(
                 grpc,
                 isStricter ? other.access : access,
                 idempotent && other.idempotent,
+                once || other.once,
                 streaming || other.streaming,
                 wholeBody || other.wholeBody);
     }

@@ -87,6 +87,7 @@ final class PublicServices {
                 grpc,
                 route.access(),
                 route.idempotent(),
+                route.once(),
                 route.streaming(),
                 route.wholeBody());
     }

@@ -87,6 +87,11 @@ final class BalancedCall implements Failover {
         return result;
     }
 
+    /** Null unless the call has a key, and needs it to be repeated. */
+    @Nullable OnceAttempts once() {
+        return once;
+    }
+
     /** Whether the latest attempt may be repeated, even if it has run. */
     boolean isSafeToRepeat() {
         return request.idempotent() || (once != null && once.isRepeatable());

@@ -1,19 +1,24 @@
 package io.doudou.http.client;
 
 import io.doudou.call.CallScope;
+import io.doudou.call.once.OnceScope;
 import io.doudou.fault.Fault;
 import io.doudou.http.Call;
 import io.doudou.http.Outgoing;
+import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.text.IdempotencyKey;
+import io.doudou.http.text.MeantRoute;
 import io.doudou.http.wire.ScopeHeaders;
 
 import java.util.LinkedHashMap;
 import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Gives a call of a method with {@link io.doudou.service.Once} the key of all its attempts.
  *
- * @param given by the program; empty for a random key
+ * @param given by the program; empty if the client chooses it
  */
 record CallKey(String given) {
 
@@ -28,13 +33,11 @@ record CallKey(String given) {
         }
     }
 
-    /** Adds the key, unless a parameter has set one. */
+    /** Adds the program's key, unless a parameter has set one. */
     void addTo(Outgoing request, Call call) {
         if (call.isOnce()) {
-            if (request.headers().get(IdempotencyKey.HEADER) == null) {
-                // The key of an anonymous caller protects its result, so it must not be guessable.
-                var key = given.isEmpty() ? UUID.randomUUID().toString() : given;
-                request.headers().set(IdempotencyKey.HEADER, key);
+            if (!given.isEmpty() && request.headers().get(IdempotencyKey.HEADER) == null) {
+                request.headers().set(IdempotencyKey.HEADER, given);
             }
             removeInherited(request);
         } else if (!given.isEmpty()) {
@@ -43,6 +46,36 @@ record CallKey(String given) {
                             + " would ignore the idempotency key: give the method @Once, or call"
                             + " it with a client that has no key");
         }
+    }
+
+    /** Sends a request. If it lacks its key, that follows from the work around it, or is random. */
+    static NodeResponse send(
+            String service, Outgoing request, Call call, Supplier<NodeResponse> sending) {
+        if ((request.idempotent() && !call.isOnce())
+                || request.headers().get(IdempotencyKey.HEADER) != null) {
+            return sending.get();
+        }
+        var outer = OnceScope.current();
+        if (!call.isOnce()) {
+            outer.ifPresent(it -> it.noteUnsafeCall(request.name() + " of " + service));
+            return sending.get();
+        }
+        Function<String, NodeResponse> withKey =
+                key -> {
+                    request.headers().set(IdempotencyKey.HEADER, key);
+                    return sending.get();
+                };
+        var slots = outer.flatMap(it -> it.slots(route(request) + " of " + service));
+        // The key of an anonymous caller protects its result, so it must not be guessable.
+        return slots.isPresent()
+                ? slots.get().call(withKey, fault -> fault.code().equals(IdempotencyKey.REUSED))
+                : withKey.apply(UUID.randomUUID().toString());
+    }
+
+    /** Verb and path stay the same when the method is renamed. */
+    private static String route(Outgoing request) {
+        var meant = request.headers().get(MeantRoute.HEADER);
+        return meant == null ? request.name() : MeantRoute.route(meant);
     }
 
     /** A node ignores a key that is also metadata, as it is after an RPC call with one. */

@@ -14,8 +14,9 @@ import java.util.List;
 
 /**
  * The attempts of a call with an {@code Idempotency-Key}. One that may have run is repeated only if
- * its node and the next both announce that the route takes effect once, because any other node
- * ignores the key. Changed only by the calling thread; an event loop reads it while that one waits.
+ * its node and the next both promise that the route takes effect once, in the registry or when they
+ * are asked, because any other node ignores the key. Changed only by the calling thread; an event
+ * loop reads it while that one waits.
  */
 final class OnceAttempts {
 
@@ -23,8 +24,11 @@ final class OnceAttempts {
 
     private final String route;
 
-    /** Whether the node of the latest attempt announces the route. */
-    private boolean isAnnounced;
+    /** Whether the node of the latest attempt has promised it. */
+    private boolean isPromised;
+
+    /** Whether a node has been asked. Otherwise the registry tells all that can be known. */
+    private boolean hasAsked;
 
     /** Whether an attempt at such a node has begun and not ended. */
     private boolean isUnderWay;
@@ -40,9 +44,31 @@ final class OnceAttempts {
     }
 
     void begin(Node node) {
-        isAnnounced = OnceRoutes.isAnnounced(node, route);
-        isUnderWay = isAnnounced;
-        inDoubt += isAnnounced ? 1 : 0;
+        isUnderWay = false;
+        setPromised(OnceRoutes.isAnnounced(node, route));
+    }
+
+    String route() {
+        return route;
+    }
+
+    /** Notes what the node of the attempt has said, before it runs the call. */
+    void answered(boolean hasPromised) {
+        hasAsked = true;
+        setPromised(hasPromised);
+    }
+
+    private void setPromised(boolean isGiven) {
+        inDoubt += (isGiven ? 1 : 0) - (isUnderWay ? 1 : 0);
+        isPromised = isGiven;
+        isUnderWay = isGiven;
+    }
+
+    /**
+     * Whether an attempt may have taken effect, so that only a node with the promise may follow.
+     */
+    boolean isInDoubt() {
+        return inDoubt > 0;
     }
 
     void ended(AttemptResult result) {
@@ -67,12 +93,12 @@ final class OnceAttempts {
 
     /** Whether the latest attempt may be repeated, even if it has run. */
     boolean isRepeatable() {
-        return isAnnounced;
+        return isPromised;
     }
 
     /** The candidates for the next attempt. */
     Candidates narrow(Candidates all) {
-        return inDoubt == 0 ? all : all.within(announcing(all.nodes()));
+        return inDoubt == 0 || hasAsked ? all : all.within(announcing(all.nodes()));
     }
 
     private List<Node> announcing(List<Node> nodes) {

@@ -9,15 +9,21 @@ import io.doudou.registry.Node;
  *
  * @param transport over which the client sends; belongs to this peer
  */
-record Peer(Node node, Client client, NodeTransport transport, Breaker breaker, Warmth warmth) {
+record Peer(
+        Node node,
+        Client client,
+        NodeTransport transport,
+        Breaker breaker,
+        Warmth warmth,
+        OncePromises promises) {
 
     Peer(Node node, Client client, NodeTransport transport, Breaker breaker) {
-        this(node, client, transport, breaker, new Warmth());
+        this(node, client, transport, breaker, new Warmth(), new OncePromises());
     }
 
     /** Returns a copy with the node's changed metadata. */
     Peer withNode(Node changed) {
-        return new Peer(changed, client, transport, breaker, warmth);
+        return new Peer(changed, client, transport, breaker, warmth, promises);
     }
 
     /** Whether the node is reachable, and a call would not wait for a connection. */

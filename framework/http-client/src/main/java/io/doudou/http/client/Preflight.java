@@ -10,13 +10,15 @@ import io.doudou.http.Outgoing;
 import io.doudou.http.socket.NodeConnections;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.TimeLimit;
+import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.MeantRoute;
+import io.doudou.http.text.OnceRoutes;
 
 import java.util.Optional;
 
 /**
- * Asks a node with {@code OPTIONS} whether it has a method, before it gets a body that can be read
- * only once. Any other call is simply sent to the next node after a refusal.
+ * Asks a node about a method with {@code OPTIONS}: whether it has it, before it gets a body that
+ * can be read only once, and whether it takes effect once there.
  */
 final class Preflight {
 
@@ -36,6 +38,27 @@ final class Preflight {
                 && isRefused(connections, question(request, meant), limit.withFailover(call));
     }
 
+    /** Whether the node says that the route takes effect once. Only HTTP can ask. */
+    static boolean findsPromise(BalancedCall call, String route, Candidate to, TimeLimit limit) {
+        if (!CallProtocols.protocol(to.node()).equals(CallProtocols.HTTP)
+                || !(to.peer().transport() instanceof NodeConnections node)) {
+            return false;
+        }
+        var question = question(call.request(), route);
+        question.headers().add(HeaderNames.EXPECT, OnceRoutes.EXPECTATION);
+        return OnceRoutes.PROMISED.equals(
+                ask(node, question, limit.withFailover(call)).headers().get(MeantRoute.HEADER));
+    }
+
+    private static NodeResponse ask(NodeConnections node, Outgoing question, TimeLimit limit) {
+        try {
+            return node.send(question, limit, NodeResponse.Shape.WHOLE);
+        } catch (Unknown lost) {
+            // The call itself was not sent.
+            throw new Unreachable(String.valueOf(lost.getMessage()), lost);
+        }
+    }
+
     private static Outgoing question(Outgoing request, String meant) {
         var headers = new FieldList();
         headers.add(MeantRoute.HEADER, meant);
@@ -52,7 +75,7 @@ final class Preflight {
 
     private static boolean isRefused(NodeConnections node, Outgoing question, TimeLimit limit) {
         try {
-            var response = node.send(question, limit, NodeResponse.Shape.WHOLE);
+            var response = ask(node, question, limit);
             if (response.status() == 404 && !MeantRoute.isMissing(response.headers())) {
                 // Earlier releases say it only in the body.
                 ResponseReader.requireSuccess(response);
@@ -60,9 +83,6 @@ final class Preflight {
             return MeantRoute.isMissing(response.headers());
         } catch (Fault refusal) {
             return refusal.code().equals("route.unknown");
-        } catch (Unknown lost) {
-            // The call itself was not sent.
-            throw new Unreachable(String.valueOf(lost.getMessage()), lost);
         }
     }
 

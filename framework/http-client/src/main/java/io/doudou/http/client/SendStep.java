@@ -11,10 +11,14 @@ import io.doudou.http.client.AttemptResult.Responded;
 import io.doudou.http.retry.RetryRules;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.TimeLimit;
+import io.doudou.http.text.HeaderNames;
+import io.doudou.http.text.OnceRoutes;
 import io.doudou.http.text.Overload;
 import io.doudou.option.Durations;
 import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 
@@ -31,8 +35,16 @@ record SendStep(CallFilters filters, Duration attemptTimeout, Ticker ticker) {
             if (Preflight.findsNoMethod(call, to, limit)) {
                 return new Failed(Verdict.NO_METHOD, true, Preflight.failure(call, to));
             }
-            call.markSent();
-            var response = call.strategy().send(call, to, limit, filters);
+            var once = call.once();
+            var response = once == null ? send(call, to, limit) : sendKeyed(call, once, to);
+            if (response == null) {
+                return new Failed(
+                        Verdict.NONE,
+                        true,
+                        new Unreachable(
+                                to.peer().transport().label()
+                                        + " would ignore the key of this call"));
+            }
             return call.strategy().interpret(call, to.node(), judge(call, response), ticker);
         } catch (ServiceException failure) {
             if (!(failure instanceof Fault)) {
@@ -40,6 +52,51 @@ record SendStep(CallFilters filters, Duration attemptTimeout, Ticker ticker) {
                 failure.initOrigin(call.service(), to.node().address());
             }
             return new Failed(verdict(failure, to.peer(), limit), true, failure);
+        }
+    }
+
+    private NodeResponse send(BalancedCall call, Candidate to, TimeLimit limit) {
+        call.markSent();
+        return call.strategy().send(call, to, limit, filters);
+    }
+
+    /**
+     * Asks a node that announces nothing for its promise, and holds it to that. Null if the call
+     * must not run there.
+     */
+    private @Nullable NodeResponse sendKeyed(BalancedCall call, OnceAttempts once, Candidate to) {
+        if (!once.isRepeatable() && isPromised(call, once, to)) {
+            once.answered(true);
+            var response = sendExpecting(call, to);
+            if (response.status() != 417) {
+                return response;
+            }
+            to.peer().promises().withdraw(once.route(), ticker.nanos());
+            once.answered(false);
+        }
+        if (!once.isRepeatable() && (once.isInDoubt() || call.strategy().isBodyConsumed())) {
+            return null;
+        }
+        return send(call, to, limit(call));
+    }
+
+    private boolean isPromised(BalancedCall call, OnceAttempts once, Candidate to) {
+        return call.request().headers().get(HeaderNames.EXPECT) == null
+                && to.peer()
+                        .promises()
+                        .ask(
+                                once.route(),
+                                ticker.nanos(),
+                                () -> Preflight.findsPromise(call, once.route(), to, limit(call)));
+    }
+
+    private NodeResponse sendExpecting(BalancedCall call, Candidate to) {
+        var headers = call.request().headers();
+        headers.add(HeaderNames.EXPECT, OnceRoutes.EXPECTATION);
+        try {
+            return send(call, to, limit(call));
+        } finally {
+            headers.remove(HeaderNames.EXPECT);
         }
     }
 

@@ -325,6 +325,11 @@ public final class TypedClient implements ServiceClient {
     }
 
     private NodeResponse send(Call call, Outgoing request, NodeResponse.Shape shape) {
+        return CallKey.send(
+                metadata.service(), request, call, () -> sendWithKey(call, request, shape));
+    }
+
+    private NodeResponse sendWithKey(Call call, Outgoing request, NodeResponse.Shape shape) {
         try {
             return errors == null
                     ? response(call, request, shape)

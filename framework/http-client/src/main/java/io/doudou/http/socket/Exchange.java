@@ -114,7 +114,8 @@ final class Exchange implements Liveness.ActiveReader {
         if (body == null) {
             return null;
         }
-        var expectsContinue = request.headers().get(HeaderNames.EXPECT) != null;
+        var expectsContinue =
+                "100-continue".equalsIgnoreCase(request.headers().get(HeaderNames.EXPECT));
         return new RelaySender(body, expectsContinue, this, loop, ticker);
     }
 

@@ -206,7 +206,7 @@ public class Dispatcher {
      * @throws Fault 400 when the path cannot be decoded
      */
     public RouteTable.Found find(String method, Target target, HeaderList headers) {
-        var found = MeantRoutes.find(this, method, target, headers);
+        var found = OnceExpectation.find(this, method, target, headers);
         if (ForwardedMark.admits(headers, found.endpoint().route())
                 || redirectsToAdmitted(method, target, headers)) {
             return found;
@@ -280,7 +280,7 @@ public class Dispatcher {
         };
     }
 
-    private RouteTable.Found endpointWith(String method, Target target, Handler handler) {
+    RouteTable.Found endpointWith(String method, Target target, Handler handler) {
         var route = new Route("", method, "", Optional.empty(), Optional.empty(), handler);
         var endpoint =
                 new Endpoint(

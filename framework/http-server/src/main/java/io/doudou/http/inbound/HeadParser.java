@@ -6,6 +6,7 @@ import io.doudou.call.HeaderList;
 import io.doudou.fault.Fault;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.HeaderSyntax;
+import io.doudou.http.text.OnceRoutes;
 import io.doudou.http.wire.BodyDecoder;
 import io.doudou.http.wire.HeaderLines;
 
@@ -158,6 +159,9 @@ public final class HeadParser {
     }
 
     private void expect(String value) {
+        if (value.equals(OnceRoutes.EXPECTATION)) {
+            return; // Depends on the route.
+        }
         if (!value.equalsIgnoreCase("100-continue")) {
             throw new Fault(417, "expectation.failed", "Only 100-continue is supported.");
         }

@@ -20,6 +20,16 @@ import java.util.zip.CRC32;
  */
 public final class OnceRoutes {
 
+    /**
+     * The value of {@code Expect} in a request that must run only where its route takes effect
+     * once. Any other node responds with 417, and so do all earlier releases over HTTP/1.1. With
+     * {@code OPTIONS} it asks about the route in {@link MeantRoute#HEADER}.
+     */
+    public static final String EXPECTATION = "doudou-once";
+
+    /** The value of {@link MeantRoute#HEADER} in the response that says yes. */
+    public static final String PROMISED = "once";
+
     private static final String KEY = "doudou-once";
     private static final int ROUTES_PER_VALUE = 24;
 

@@ -1,6 +1,8 @@
 package shop.orders;
 
 import io.doudou.service.Get;
+import io.doudou.service.Once;
+import io.doudou.service.Post;
 import io.doudou.service.Public;
 import io.doudou.service.Service;
 
@@ -19,6 +21,11 @@ public interface Packing {
     Order getOrderToPack(long id);
 
     // endregion
+
+    @Once
+    @RolesAllowed("service:shipping")
+    @Post("/packing/{id}")
+    void notePacked(long id);
 
     @PermitAll
     @Get("/neighbours-of-orders")

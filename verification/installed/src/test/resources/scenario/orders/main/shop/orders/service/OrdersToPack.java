@@ -41,6 +41,11 @@ record OrdersToPack(OrderRowDao orders, List<String> neighbours) implements Pack
     }
 
     @Override
+    public void notePacked(long id) {
+        neighbours.add("packer");
+    }
+
+    @Override
     public List<String> listNeighboursOfOrders() {
         return neighbours;
     }

@@ -2,6 +2,7 @@ package shop.shipping.service;
 
 import io.doudou.app.Application;
 import io.doudou.data.Database;
+import io.doudou.data.inbox.Inbox;
 import io.doudou.data.outbox.Outbox;
 import io.doudou.option.Option;
 
@@ -37,7 +38,8 @@ public final class Main {
         app.subscribe(
                 PaymentEventsTopics.onDecided(it -> later.pack(new Task(it.orderId())))
                         .queue("shipping"));
-        app.subscribe(PackingTasksTopics.of(warehouse).queue("shipping"));
+        app.subscribe(PackingTasksTopics.of(warehouse).queue("shipping").once());
+        app.use(Inbox.of(database));
         app.subscribe(
                 OpeningsTopics.onOpened(it -> neighbours.add(it.service())).queue("shipping"));
         OpeningsTopics.publisher(outbox).opened(new Opening("shipping"));

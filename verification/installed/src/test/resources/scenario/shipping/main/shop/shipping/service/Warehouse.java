@@ -1,5 +1,7 @@
 package shop.shipping.service;
 
+import io.doudou.broker.Delivery;
+import io.doudou.fault.Unreachable;
 import io.doudou.stream.Source;
 
 import shop.orders.Packing;
@@ -13,6 +15,10 @@ record Warehouse(ParcelRowDao parcels, Packing orders, List<String> neighbours)
     @Override
     public void pack(Task task) {
         var order = orders.getOrderToPack(task.orderId());
+        orders.notePacked(order.id());
+        if (Delivery.current().orElseThrow().attempt() == 1) {
+            throw new Unreachable("the printer of labels is not ready");
+        }
         parcels.insert(new ParcelRow(order.id(), order.lines().getFirst().name()));
     }
 

@@ -25,6 +25,7 @@ import shop.shipping.ShippingClient;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 
@@ -69,6 +70,8 @@ final class Scenario {
         letDaysPass.run();
         await(() -> !parcels().isEmpty());
         assertEquals(List.of(new Parcel(order.id(), "Green tea")), parcels());
+        // The task has failed once, after its call.
+        assertEquals(1, Collections.frequency(packing.listNeighboursOfOrders(), "packer"));
     }
 
     private long addProduct() {

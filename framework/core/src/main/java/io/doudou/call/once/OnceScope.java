@@ -1,0 +1,134 @@
+package io.doudou.call.once;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.nio.ByteBuffer;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/**
+ * One attempt of a call or an event that takes effect once. It gives the calls and events of its
+ * thread the keys that they had in earlier attempts, on any node. Nodes of different releases must
+ * derive the same keys. Confined to one thread.
+ */
+public final class OnceScope {
+
+    private static final ScopedValue<Optional<OnceScope>> CURRENT = ScopedValue.newInstance();
+
+    private final Thread thread = Thread.currentThread();
+    private final String name;
+    private final byte[] seed;
+    private final boolean derivesKeys;
+    private final Consumer<String> warnings;
+    private final Map<String, CallSlots> calls = new LinkedHashMap<>();
+    private final Map<UUID, Integer> events = new HashMap<>();
+
+    /**
+     * @param name of the handler, for messages
+     * @param seed the same in each attempt, and as secret as the key
+     * @param derivesKeys false for a project with earlier defaults, which gets warnings instead
+     * @param warnings drops those that it has logged before
+     */
+    public OnceScope(String name, byte[] seed, boolean derivesKeys, Consumer<String> warnings) {
+        this.name = name;
+        this.seed = seed;
+        this.derivesKeys = derivesKeys;
+        this.warnings = warnings;
+    }
+
+    /** A forked thread has none, because the order of its calls may differ between attempts. */
+    public static Optional<OnceScope> current() {
+        return CURRENT.isBound()
+                ? CURRENT.get().filter(it -> it.thread.equals(Thread.currentThread()))
+                : Optional.empty();
+    }
+
+    /** Runs the attempt. */
+    public <T> T call(Callable<T> work) throws Exception {
+        return ScopedValue.where(CURRENT, Optional.of(this)).call(work::call);
+    }
+
+    /** Runs work that is rolled back with the attempt, and so needs no derived keys. */
+    public static <T> T outside(Supplier<T> work) {
+        return ScopedValue.where(CURRENT, Optional.empty()).call(work::get);
+    }
+
+    /** The id for the program's own use. No key can be computed from it. */
+    public UUID id() {
+        return derive("id");
+    }
+
+    /** The keys for the calls of one route; empty if they are random. */
+    public Optional<CallSlots> slots(String route) {
+        if (!derivesKeys) {
+            warnings.accept(
+                    "%s calls %s with a new key in each attempt, so that may take effect twice: pass a key of your own (the same in each attempt from doudou.defaults 0.5.0 on)"
+                            .formatted(name, route));
+            return Optional.empty();
+        }
+        return Optional.of(
+                calls.computeIfAbsent(
+                        route,
+                        _ ->
+                                new CallSlots(
+                                        slot -> derive("call " + slot + " " + route).toString())));
+    }
+
+    /** Reports a call that another attempt would run again. */
+    public void noteUnsafeCall(String route) {
+        warnings.accept(
+                "%s takes effect once, but calls %s, which another attempt would run again: give that method @Once, or @Idempotent if a repeat does no harm, or publish an event through the outbox"
+                        .formatted(name, route));
+    }
+
+    /**
+     * The id of an event that does not wait for the commit. Equal events are told apart by their
+     * number.
+     */
+    public UUID eventId(byte[] body) {
+        warnings.accept(
+                name
+                        + " takes effect once, but publishes without the outbox of its database, so"
+                        + " the event is sent even if the work is rolled back: publish through that"
+                        + " outbox");
+        if (!derivesKeys) {
+            return UUID.randomUUID();
+        }
+        var content = derive(body);
+        return derive("event " + content + " " + events.merge(content, 1, Integer::sum));
+    }
+
+    /** The routes at which an earlier attempt has made a call that this one has not repeated. */
+    public List<String> divergedRoutes() {
+        return calls.entrySet().stream()
+                .filter(it -> it.getValue().hasForeignCall())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    private UUID derive(String purpose) {
+        return derive(purpose.getBytes(UTF_8));
+    }
+
+    /** A UUID of version 8 (RFC 9562), from a hash. */
+    private UUID derive(byte[] purpose) {
+        try {
+            var digest = MessageDigest.getInstance("SHA-256");
+            digest.update(seed);
+            var hash = ByteBuffer.wrap(digest.digest(purpose));
+            return new UUID(
+                    (hash.getLong() & ~0xF000L) | 0x8000L, (hash.getLong() >>> 2) | Long.MIN_VALUE);
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException("every JDK has SHA-256", impossible);
+        }
+    }
+}
