@@ -36,6 +36,45 @@
     </dependency>
     <dependency>
       <groupId>io.doudou</groupId>
+      <artifactId>doudou-data</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <version>42.7.15</version>
+      <scope>runtime</scope>
+    </dependency>
+    <!-- A test starts the shop's classes. Their resources must not be on this class path. -->
+    <dependency>
+      <groupId>shop</groupId>
+      <artifactId>catalog</artifactId>
+      <version>0.1.0-SNAPSHOT</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>shop</groupId>
+      <artifactId>orders</artifactId>
+      <version>0.1.0-SNAPSHOT</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>shop</groupId>
+      <artifactId>payments</artifactId>
+      <version>0.1.0-SNAPSHOT</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>shop</groupId>
+      <artifactId>gateway</artifactId>
+      <version>0.1.0-SNAPSHOT</version>
+      <type>pom</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
       <artifactId>doudou-redis</artifactId>
     </dependency>
     <dependency>

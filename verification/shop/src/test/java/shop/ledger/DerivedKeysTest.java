@@ -81,6 +81,21 @@ class DerivedKeysTest {
     }
 
     @Test
+    void equalCallsForTenantsMaySwapTheirOrder() {
+        twoAttempts(
+                Settings.none(),
+                () -> {
+                    for (var tenant : ids.size() == 1 ? List.of("a", "b") : List.of("b", "a")) {
+                        CallScope.current()
+                                .with("tenant", tenant)
+                                .call(() -> next.postPayment(new Payment(5)));
+                    }
+                });
+
+        assertThat(charged).containsExactly(5L, 5L);
+    }
+
+    @Test
     void otherArgumentsSucceedAndAreReported() {
         twoAttempts(Settings.none(), () -> pay(ids.size()));
 

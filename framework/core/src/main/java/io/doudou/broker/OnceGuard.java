@@ -49,7 +49,7 @@ final class OnceGuard implements Handler.Guard {
                             "another member is still handling this event of " + handler.title());
             case OnceStore.OtherArguments _ ->
                     throw new IllegalStateException(
-                            "an event of %s has no tenant, but the id of one that had a tenant: publish it with its tenant, or with another id"
+                            "two events of %s have one id, and only one has a tenant: publish this one with the tenant, or with another id"
                                     .formatted(handler.title()));
         }
     }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
  * understand. Behind a gateway, that breaks nothing.
  *
  * @param name that of the break which its removal is to the service that had it
- * @param service the service that has it now
+ * @param service the service that has it now; empty for a table, which moves in the same way
  */
 public record MovedRoute(String name, String service) {
 
@@ -31,6 +31,12 @@ public record MovedRoute(String name, String service) {
         var moved = new ArrayList<MovedRoute>();
         for (var old : released.sections()) {
             boolean isWhole = current.section(old.javaName()).isEmpty();
+            if (old.kind() == Section.Kind.TABLE
+                    && isWhole
+                    && hasTable(others, current, old.name())) {
+                moved.add(new MovedRoute(old.name(), ""));
+                continue;
+            }
             var parts = new ArrayList<MovedRoute>();
             for (var method : old.operations()) {
                 services.stream()
@@ -52,30 +58,67 @@ public record MovedRoute(String name, String service) {
         return moved.stream().distinct().toList();
     }
 
+    private static boolean hasTable(List<Contract> all, Contract except, String name) {
+        return all.stream()
+                .filter(it -> !it.equals(except))
+                .flatMap(it -> it.sections().stream())
+                .anyMatch(it -> it.kind() == Section.Kind.TABLE && it.name().equals(name));
+    }
+
+    /**
+     * Says what has changed in routes that would have moved otherwise, because their removal does
+     * not.
+     */
+    public static List<String> changesOnTheWay(
+            Contract released, List<Contract> others, LocalDate today) {
+        var lines = new ArrayList<String>();
+        for (var old : released.sections()) {
+            for (var method : old.operations()) {
+                others.stream()
+                        .flatMap(it -> it.sections().stream())
+                        .forEach(
+                                service ->
+                                        successors(service, old, method, today)
+                                                .flatMap(List::stream)
+                                                .forEach(
+                                                        it ->
+                                                                lines.add(
+                                                                        "%s%s%s, where %s"
+                                                                                .formatted(
+                                                                                        old.nameOf(
+                                                                                                method),
+                                                                                        MOVED,
+                                                                                        service
+                                                                                                .name(),
+                                                                                        it
+                                                                                                .summary()))));
+            }
+        }
+        return lines;
+    }
+
     private static boolean takesOver(Section service, Section old, Block method, LocalDate today) {
-        return old.kind() == Section.Kind.SERVICE
-                && !service.name().equals(old.name())
-                && service.operations().stream()
-                        .filter(
-                                it ->
-                                        it.has(Attribute.PUBLIC)
-                                                && RoutePatterns.of(it)
-                                                        .equals(RoutePatterns.of(method)))
-                        .map(
-                                it ->
-                                        new Block(
-                                                it.kind(),
-                                                method.name(),
-                                                it.attributes(),
-                                                it.members()))
-                        .anyMatch(
-                                it ->
-                                        Changes.of(
-                                                        alone(old, method, old),
-                                                        alone(old, it, service),
-                                                        today)
-                                                .refused()
-                                                .isEmpty());
+        return successors(service, old, method, today).anyMatch(List::isEmpty);
+    }
+
+    /** The breaks of each public method of another service that has this route. */
+    private static Stream<List<Break>> successors(
+            Section service, Section old, Block method, LocalDate today) {
+        if (old.kind() != Section.Kind.SERVICE
+                || service.kind() != Section.Kind.SERVICE
+                || service.name().equals(old.name())) {
+            return Stream.empty();
+        }
+        return service.operations().stream()
+                .filter(
+                        it ->
+                                it.has(Attribute.PUBLIC)
+                                        && RoutePatterns.of(it).equals(RoutePatterns.of(method)))
+                .map(it -> new Block(it.kind(), method.name(), it.attributes(), it.members()))
+                .map(
+                        it ->
+                                Changes.of(alone(old, method, old), alone(old, it, service), today)
+                                        .refused());
     }
 
     /** A contract of one method under the names of a section, with the types of another. */
@@ -101,6 +144,6 @@ public record MovedRoute(String name, String service) {
 
     /** As the file lists it. */
     public String summary() {
-        return name + MOVED + service;
+        return name + (service.isEmpty() ? " has moved to another service" : MOVED + service);
     }
 }

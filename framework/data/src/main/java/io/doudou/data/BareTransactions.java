@@ -3,14 +3,14 @@ package io.doudou.data;
 import java.util.function.Supplier;
 
 /**
- * Runs a DAO's own transaction without the savepoint that PostgreSQL's driver puts around each
- * statement, which costs two more statements each time. Thread-safe.
+ * Runs a DAO's own transaction, or its part of another, without the savepoint that PostgreSQL's
+ * driver puts around each statement, which costs two more statements each time. Thread-safe.
  */
 record BareTransactions(Statements statements) {
 
     /** As {@link Statements#atomically}, for work that catches no failure and may run twice. */
     <T> T atomically(Supplier<T> work) {
-        if (statements.transactions().current() != null || statements.connections().isHeld()) {
+        if (statements.connections().isHeld()) {
             return statements.atomically(work::get);
         }
         try {

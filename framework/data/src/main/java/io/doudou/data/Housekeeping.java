@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs the framework's own statements, on which the other nodes of a service depend. */
 @Internal
@@ -36,6 +37,16 @@ public final class Housekeeping {
      * transaction of the program, that one's settings apply.
      */
     public static <T> T transaction(Database database, Supplier<T> work) {
+        return transaction(database, "", work);
+    }
+
+    /**
+     * As above.
+     *
+     * @param postgresSettings a query that a new transaction on PostgreSQL begins with; may be
+     *     empty
+     */
+    public static <T> T transaction(Database database, String postgresSettings, Supplier<T> work) {
         var session = database.transactions().current();
         if (session != null) {
             return session.nestedWithoutTerms(work::get);
@@ -43,12 +54,53 @@ public final class Housekeeping {
         if (database.connections().isHeld()) {
             return database.transaction(() -> work.get());
         }
+        if (database.dialect() == Dialect.POSTGRES) {
+            return database.transaction(
+                    () -> {
+                        essential(
+                                database,
+                                connection ->
+                                        Jdbc.execute(
+                                                connection,
+                                                "set transaction "
+                                                        + postgresTerms(
+                                                                database, postgresSettings)));
+                        return work.get();
+                    });
+        }
         return database.transaction(
                 TERMS,
                 () -> {
                     limit(database, IDLE_SECONDS, _ -> true);
                     return work.get();
                 });
+    }
+
+    /**
+     * Continues {@code begin} or {@code set transaction}, so that all terms take one round trip.
+     */
+    private static String postgresTerms(Database database, String settings) {
+        var limits =
+                ((ServerEngine) database.dialect().engine())
+                        .transactionLimits(IDLE_SECONDS, LOCK_SECONDS);
+        var queries =
+                Stream.concat(
+                        sql(database, limits, limits.assignment(), _ -> true).stream(),
+                        Stream.of(settings));
+        return "isolation level read committed"
+                + queries.filter(it -> !it.isEmpty()).map(it -> "; " + it).collect(joining());
+    }
+
+    /**
+     * The SQL that begins a transaction like {@link #transaction}'s on a connection in auto-commit
+     * mode.
+     *
+     * @return empty unless the database is PostgreSQL, outside of a test's one transaction
+     */
+    public static Optional<String> postgresBegin(Database database, String settings) {
+        return database.dialect() == Dialect.POSTGRES && !database.connections().isHeld()
+                ? Optional.of("begin " + postgresTerms(database, settings))
+                : Optional.empty();
     }
 
     /** Runs short work that gets a reserved connection if the pool is used up. */
@@ -87,6 +139,17 @@ public final class Housekeeping {
             Database database, String name, Transaction terms, boolean isStrict, Callable<T> work)
             throws Exception {
         return new SoleTransaction(database.transactions(), name, terms, isStrict).call(work);
+    }
+
+    /**
+     * Runs work that takes effect once by itself, so that its writes are no mistake of such work in
+     * another database.
+     */
+    public static <T> T besideOtherSoleTransactions(Database database, Callable<T> work)
+            throws Exception {
+        return SoleTransaction.isOutside(database.transactions())
+                ? SoleTransaction.without(work)
+                : work.call();
     }
 
     /** Makes a server end the current transaction after this time without a statement. */

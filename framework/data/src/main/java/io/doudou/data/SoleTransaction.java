@@ -28,7 +28,7 @@ final class SoleTransaction {
                     + " that of its Inbox, so a repeat may double this write: use the same object,"
                     + " or make the write idempotent";
 
-    private static final ScopedValue<SoleTransaction> CURRENT = ScopedValue.newInstance();
+    private static final ScopedValue<Optional<SoleTransaction>> CURRENT = ScopedValue.newInstance();
 
     private final Transactions owner;
     private final Session session;
@@ -54,7 +54,7 @@ final class SoleTransaction {
 
     <T> T call(Callable<T> work) throws Exception {
         try {
-            return ScopedValue.where(CURRENT, this).call(work::call);
+            return ScopedValue.where(CURRENT, Optional.of(this)).call(work::call);
         } catch (Fault refusal) {
             if (hasOwnTransaction) {
                 owner.libraries()
@@ -70,17 +70,25 @@ final class SoleTransaction {
 
     /** Whether this thread runs such work in this database. */
     static boolean isIn(Transactions database) {
-        return CURRENT.isBound() && CURRENT.get().owner.equals(database);
+        return current().filter(it -> it.owner.equals(database)).isPresent();
     }
 
     /** Whether this thread runs such work in another database. */
     static boolean isOutside(Transactions database) {
-        return CURRENT.isBound() && !CURRENT.get().owner.equals(database);
+        return current().filter(it -> !it.owner.equals(database)).isPresent();
     }
 
     /** The work that this transaction is for; null if it is an ordinary one. */
     static @Nullable SoleTransaction of(Session session) {
-        return CURRENT.isBound() && CURRENT.get().session.equals(session) ? CURRENT.get() : null;
+        return current().filter(it -> it.session.equals(session)).orElse(null);
+    }
+
+    static <T> T without(Callable<T> work) throws Exception {
+        return ScopedValue.where(CURRENT, Optional.empty()).call(work::call);
+    }
+
+    private static Optional<SoleTransaction> current() {
+        return CURRENT.orElse(Optional.empty());
     }
 
     /** Notes that a transaction has returned which would be committed without the annotation. */

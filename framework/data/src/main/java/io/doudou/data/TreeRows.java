@@ -71,6 +71,13 @@ final class TreeRows<R, K> {
     }
 
     R insert(R row) {
+        // An import may catch the failure to move a sequence.
+        if (statements.dialect() == Dialect.POSTGRES
+                && !roots.bringsGeneratedKey(root.node(dao, row))) {
+            return new BareTransactions(statements)
+                    .atomically(() -> insertTree(row, node -> Optional.of(roots.insert(node))))
+                    .orElseThrow();
+        }
         return insert(row, node -> Optional.of(roots.insert(node))).orElseThrow();
     }
 
@@ -84,13 +91,14 @@ final class TreeRows<R, K> {
     }
 
     private Optional<R> insert(R row, Function<TreeNode, Optional<TreeNode>> insertRoot) {
-        return atomically(
-                () -> {
-                    var node = root.node(dao, row);
-                    return insertRoot
-                            .apply(node)
-                            .map(added -> withChildren(List.of(node), List.of(added)).getFirst());
-                });
+        return atomically(() -> insertTree(row, insertRoot));
+    }
+
+    private Optional<R> insertTree(R row, Function<TreeNode, Optional<TreeNode>> insertRoot) {
+        var node = root.node(dao, row);
+        return insertRoot
+                .apply(node)
+                .map(added -> withChildren(List.of(node), List.of(added)).getFirst());
     }
 
     List<R> insertAll(List<R> rows) {

@@ -21,6 +21,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
 
 /** The command {@code doudou ddl copy}: fills the tables that a service has taken over. */
@@ -43,6 +45,8 @@ import java.util.stream.Stream;
         })
 final class CopyRows implements Callable<Integer> {
 
+    private static final Logger FLYWAY = Logger.getLogger("org.flywaydb");
+
     private final CommandContext context;
 
     @Parameters(paramLabel = "SERVICE", description = "The service that had the tables.")
@@ -62,6 +66,12 @@ final class CopyRows implements Callable<Integer> {
             throw Failure.usageError(
                     "'%s' is not another service beside %s; run the command in the folder of the service that gets the rows"
                             .formatted(origin, project.home()));
+        }
+        if (databases.changesNothing(context.in(home))
+                && !databases.changesNothing(context.downTo(project.home()))) {
+            throw new Failure(
+                    "the file of --env names no database for %s, so the rows would be those of development"
+                            .formatted(origin));
         }
         try (databases) {
             var target = databases.read(context, project, (_, _, tables) -> tables);
@@ -123,6 +133,7 @@ final class CopyRows implements Callable<Integer> {
                                 project.modules().stream().map(Module::resources),
                                 target.libraries().stream())
                         .toList();
+        FLYWAY.setLevel(Level.WARNING);
         try (var libraries = Libraries.loader(path)) {
             ProjectMigrations.apply(target.address(), libraries);
         } catch (IOException | IllegalArgumentException | StatementRefused failure) {

@@ -5,6 +5,7 @@ import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.table.LocalDatabases;
 import io.doudou.cli.table.ProjectTables;
+import io.doudou.data.DatabaseOptions;
 import io.doudou.option.Settings;
 import io.doudou.option.SettingsFiles;
 
@@ -13,6 +14,7 @@ import picocli.CommandLine.Option;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The option that chooses the settings with a database, and the code that opens it. */
 final class DatabaseChoice implements AutoCloseable {
@@ -41,6 +43,14 @@ final class DatabaseChoice implements AutoCloseable {
         }
     }
 
+    /** Whether the chosen file leaves a service with the database of its development. */
+    boolean changesNothing(CommandContext context) {
+        var usual = Settings.load(new String[0], context.environment(), context.folder());
+        var chosen = Failure.ifInvalid(() -> settings(context));
+        return Stream.of(DatabaseOptions.URL, DatabaseOptions.HOST, DatabaseOptions.SCHEMA)
+                .allMatch(it -> usual.get(it).equals(chosen.get(it)));
+    }
+
     /** The settings of a service. If they name the project's own PostgreSQL, that is started. */
     Settings open(CommandContext context, Path home) {
         var settings = Failure.ifInvalid(() -> settings(context));
@@ -67,7 +77,11 @@ final class DatabaseChoice implements AutoCloseable {
                     "--env is '" + env + "', but must be .env or .env.NAME, as in .env.test");
         }
         if (new SettingsFiles(context.folder()).named(env).isEmpty()) {
-            throw Failure.usageError("--env is '" + env + "', but there is no such file");
+            throw Failure.usageError(
+                    "--env is '"
+                            + env
+                            + "', but there is no such file for "
+                            + context.folder().getFileName());
         }
         return env.substring(".env.".length());
     }

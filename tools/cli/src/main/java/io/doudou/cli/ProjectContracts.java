@@ -162,6 +162,9 @@ final class ProjectContracts {
     void update(List<String> accepted) {
         var moved = modules.stream().flatMap(each -> moved(each).stream()).toList();
         var breaks = modules.stream().flatMap(this::breaksBesideMoves).toList();
+        modules.stream()
+                .flatMap(it -> it.changesOfMoved(modules).stream())
+                .forEach(terminal::warning);
         var names = breaks().stream().map(Break::name).distinct().toList();
         for (var name : accepted) {
             if (!name.equals(ALL) && !names.contains(name)) {
@@ -197,11 +200,19 @@ final class ProjectContracts {
 
     private void printMove(MovedRoute moved) {
         terminal.blank();
+        if (moved.service().isEmpty()) {
+            terminal.line(terminal.bold("Moved: the table " + moved.name()));
+            terminal.line(
+                    "  Its rows stay in the old database. In the new service's folder, run: doudou"
+                            + " ddl copy OLD-SERVICE");
+            return;
+        }
         terminal.line(terminal.bold("Moved: " + moved.name() + " to " + moved.service()));
         terminal.line(
                 "  Behind the gateway nothing breaks. Deploy "
                         + moved.service()
-                        + " first, then the services that call it, then the one that had it.");
+                        + " first, then the services that call it, then the one that had it. Keys"
+                        + " of @Once do not move.");
     }
 
     /** A file that has access rules takes breaks only by their names. */

@@ -114,7 +114,8 @@ class GrowingSystemTest {
         Files.writeString(main("kitchen"), main);
 
         serveCouriers("delivery", "id", "Integer");
-        assertThat(run("", "svc contract").output()).contains("--accept Couriers");
+        assertThat(run("", "svc contract").output())
+                .contains("--accept Couriers", "has moved to the service delivery, where");
 
         Files.writeString(couriers("delivery"), COURIERS.formatted("delivery", "id", "String"));
         assertThat(succeeds("", "svc contract")).contains("Moved: Couriers to delivery");
@@ -132,15 +133,19 @@ class GrowingSystemTest {
         var dish =
                 "package shop.%s; import jakarta.persistence.*; @Table(name = \"dish\") public"
                         + " record Dish(@Id @GeneratedValue long id, String name) {}";
-        for (var service : List.of("menu", "bills")) {
-            Files.writeString(
-                    root.resolve(service, "src/main/java/shop", service, "Dish.java"),
-                    dish.formatted(service));
-        }
+        var old =
+                Files.writeString(
+                        root.resolve("menu/src/main/java/shop/menu/Dish.java"),
+                        dish.formatted("menu"));
+        succeeds("", "svc contract");
+        Files.writeString(
+                root.resolve("bills/src/main/java/shop/bills/Dish.java"), dish.formatted("bills"));
         assertThat(run("bills", "ddl copy menu").output())
                 .contains("has none of these tables", "dish");
         succeeds("menu", "ddl --apply");
         addDish("menu");
+        Files.delete(old);
+        assertThat(succeeds("", "svc contract")).contains("Moved: the table dish", "ddl copy");
 
         assertThat(succeeds("bills", "ddl copy menu")).contains("1 row, from");
         assertThat(run("bills", "ddl copy menu").output()).contains("dish has rows already");

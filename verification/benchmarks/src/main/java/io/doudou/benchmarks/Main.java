@@ -22,6 +22,7 @@ import java.util.List;
  * bench console [--quick] [--only cpu,memory]
  * bench gossip [--quick] [--packets|--scale]
  * bench rpc [--quick] [--only front,caller,memory,kill,stream,selection,broker,network]
+ * bench shop [--quick] [--only http,rabbitmq,earlier,spring,receivers]
  * bench systems [--quick] [--only PART]
  * bench kill [KILL|TERM|INT|rolling]
  * bench soak [MINUTES [CALLS_PER_SECOND]] [--only nodes,redis,nats,consul] [--untimed]
@@ -92,6 +93,7 @@ final class Main {
             case "console" -> ConsoleBench.run(arguments);
             case "gossip" -> GossipBench.run(arguments);
             case "rpc" -> RpcBench.run(arguments);
+            case "shop" -> ShopBench.run(arguments);
             case "systems" -> SystemsBench.run(arguments);
             case "soak" -> soak(operands);
             case "kill" -> KillBench.run(operands.isEmpty() ? "KILL" : operands.getFirst());
@@ -156,7 +158,7 @@ final class Main {
     private static void exitWithUsage() {
         System.err.println(
                 "usage: bench"
-                    + " http|gateway|shapes|fair|carriers|frameworks|cold|overload|console|gossip|rpc|systems"
+                    + " http|gateway|shapes|fair|carriers|frameworks|cold|overload|console|gossip|rpc|shop|systems"
                     + " [--quick], bench gossip --packets, bench kill KILL|TERM|INT|rolling, bench"
                     + " soak, or a server: users, gateway, front, heavy, limited, feed, baseline,"
                     + " baseline-gateway, baseline-grpc, each with --port");

@@ -28,7 +28,9 @@ public final class Main {
         var outbox = app.use(Outbox.of(database, app.broker()));
         var events = OrderEventsTopics.publisher(outbox);
         var orders = new StoredOrders(database, CatalogClient.of(app), events);
-        app.subscribe(PaymentEventsTopics.of(orders).queue("orders"));
+        // Each event is of another order, so several can be handled at a time.
+        app.subscribe(
+                PaymentEventsTopics.of(orders).queue("orders").options(it -> it.concurrency(8)));
         return app.serve(OrdersRoutes.of(orders));
     }
 }

@@ -25,7 +25,11 @@ public final class Main {
         var events = PaymentEventsTopics.publisher(outbox);
         var payments = new StoredPayments(database, events);
         app.use(Inbox.of(database));
-        app.subscribe(OrderEventsTopics.onPlaced(payments::pay).queue("payments").once());
+        app.subscribe(
+                OrderEventsTopics.onPlaced(payments::pay)
+                        .queue("payments")
+                        .once()
+                        .options(it -> it.concurrency(8)));
         return app.serve(PaymentsRoutes.of(payments));
     }
 }

@@ -2,10 +2,13 @@ package io.doudou.call.once;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.call.Caller;
+
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,21 +29,36 @@ public final class OnceScope {
 
     private final Thread thread = Thread.currentThread();
     private final String name;
-    private final byte[] seed;
+    private final Seed seed;
+    private final Supplier<String> tenant;
     private final boolean derivesKeys;
     private final Consumer<String> warnings;
-    private final Map<String, CallSlots> calls = new LinkedHashMap<>();
+    private final Map<List<String>, CallSlots> calls = new LinkedHashMap<>();
     private final Map<UUID, Integer> events = new HashMap<>();
 
     /**
+     * The same in each attempt.
+     *
+     * @param key a hash of the stored key, which is as secret as that
+     * @param arguments a hash of them
+     */
+    public record Seed(byte[] key, byte[] arguments) {}
+
+    /**
      * @param name of the handler, for messages
-     * @param seed the same in each attempt, and as secret as the key
+     * @param tenant returns that of the current thread
      * @param derivesKeys false for a project with earlier defaults, which gets warnings instead
      * @param warnings drops those that it has logged before
      */
-    public OnceScope(String name, byte[] seed, boolean derivesKeys, Consumer<String> warnings) {
+    public OnceScope(
+            String name,
+            Seed seed,
+            Supplier<String> tenant,
+            boolean derivesKeys,
+            Consumer<String> warnings) {
         this.name = name;
         this.seed = seed;
+        this.tenant = tenant;
         this.derivesKeys = derivesKeys;
         this.warnings = warnings;
     }
@@ -64,7 +82,7 @@ public final class OnceScope {
 
     /** The id for the program's own use. No key can be computed from it. */
     public UUID id() {
-        return derive("id");
+        return derive("id " + HexFormat.of().formatHex(seed.arguments()));
     }
 
     /** The keys for the calls of one route; empty if they are random. */
@@ -75,12 +93,25 @@ public final class OnceScope {
                             .formatted(name, route));
             return Optional.empty();
         }
+        // The called service keeps the keys of callers and tenants apart, so it could not tell that
+        // they were swapped.
+        var series =
+                List.of(
+                        route,
+                        Caller.current().isKnown() ? Caller.current().name() : "",
+                        tenant.get());
         return Optional.of(
                 calls.computeIfAbsent(
-                        route,
+                        series,
                         _ ->
                                 new CallSlots(
-                                        slot -> derive("call " + slot + " " + route).toString())));
+                                        slot ->
+                                                derive(
+                                                                "call "
+                                                                        + slot
+                                                                        + " "
+                                                                        + String.join("\n", series))
+                                                        .toString())));
     }
 
     /** Reports a call that another attempt would run again. */
@@ -111,7 +142,7 @@ public final class OnceScope {
     public List<String> divergedRoutes() {
         return calls.entrySet().stream()
                 .filter(it -> it.getValue().hasForeignCall())
-                .map(Map.Entry::getKey)
+                .map(it -> it.getKey().getFirst())
                 .toList();
     }
 
@@ -123,7 +154,7 @@ public final class OnceScope {
     private UUID derive(byte[] purpose) {
         try {
             var digest = MessageDigest.getInstance("SHA-256");
-            digest.update(seed);
+            digest.update(seed.key());
             var hash = ByteBuffer.wrap(digest.digest(purpose));
             return new UUID(
                     (hash.getLong() & ~0xF000L) | 0x8000L, (hash.getLong() >>> 2) | Long.MIN_VALUE);

@@ -40,6 +40,7 @@ final class HandlerTransactions {
     private final Boundary boundary;
     private final InboxMetrics metrics;
     private final PoolShares shares;
+    private final Tenants tenants;
     private final Duration idleTimeout;
     private final boolean isStrict;
     private final boolean derivesKeys;
@@ -58,7 +59,9 @@ final class HandlerTransactions {
         T run(Run run) throws Exception;
     }
 
-    HandlerTransactions(Database database, Boundary boundary, InboxMetrics metrics) {
+    HandlerTransactions(
+            Database database, Boundary boundary, InboxMetrics metrics, Tenants tenants) {
+        this.tenants = tenants;
         var settings = ProjectDefaults.addTo(Housekeeping.settings(database));
         this.database = database;
         this.boundary = boundary;
@@ -77,12 +80,18 @@ final class HandlerTransactions {
      *
      * @param seed of the derived keys
      */
-    <T> T run(Handler handler, byte[] seed, Steps<T> steps) throws Exception {
+    <T> T run(Handler handler, OnceScope.Seed seed, Steps<T> steps) throws Exception {
         var run = new Run(handler, seed);
         Callable<T> transaction =
                 () ->
-                        run.kept.around(
-                                () -> boundary.transaction(handler.terms(), () -> steps.run(run)));
+                        Housekeeping.besideOtherSoleTransactions(
+                                database,
+                                () ->
+                                        run.kept.around(
+                                                () ->
+                                                        boundary.transaction(
+                                                                handler.terms(),
+                                                                () -> steps.run(run))));
         if (Housekeeping.isInTransaction(database)) {
             return transaction.call();
         }
@@ -115,10 +124,10 @@ final class HandlerTransactions {
     final class Run {
 
         private final Handler handler;
-        private final byte[] seed;
+        private final OnceScope.Seed seed;
         private final KeptWrites kept = new KeptWrites(database);
 
-        private Run(Handler handler, byte[] seed) {
+        private Run(Handler handler, OnceScope.Seed seed) {
             this.handler = handler;
             this.seed = seed;
         }
@@ -146,7 +155,11 @@ final class HandlerTransactions {
         <T> T handle(Callable<T> work) throws Exception {
             var scope =
                     new OnceScope(
-                            handler.name(), seed, derivesKeys, HandlerTransactions.this::warn);
+                            handler.name(),
+                            seed,
+                            tenants::current,
+                            derivesKeys,
+                            HandlerTransactions.this::warn);
             T result =
                     kept.during(
                             () ->

@@ -64,7 +64,9 @@ public final class Inbox implements Resource, OnceStore {
         this.schema = new InboxSchema(database);
         this.transactions =
                 new KeyedTransactions(
-                        new HandlerTransactions(database, boundary, metrics), schema, ticker);
+                        new HandlerTransactions(database, boundary, metrics, tenants),
+                        schema,
+                        ticker);
         new Expiry(database, schema, metrics, workers, ticker).start();
     }
 

@@ -15,12 +15,20 @@ record InboxSql(String insert, String update, String select, String delete, Stri
 
     static final String COLUMNS = "key_hash, fingerprint, result, expires_at, format_version";
 
+    /**
+     * A key expires in the last millisecond of a minute. That marks the rows of nodes that know
+     * tenants, and leaves them readable for earlier ones.
+     */
+    static final long MINUTE = 60_000;
+
     static InboxSql of(Dialect dialect, String table, int format, int lockSeconds) {
-        var values = "?, ?, ?, %s + ?, %s".formatted(now(dialect), format);
+        var values =
+                "?, ?, ?, %1$s - %1$s %% %2$s + %3$s + ?, %4$s"
+                        .formatted(now(dialect), MINUTE, MINUTE - 1, format);
         return new InboxSql(
                 insert(dialect).formatted(table + " (" + COLUMNS + ")", values, lockSeconds),
                 "update %s set result = ? where key_hash = ?".formatted(table),
-                "select format_version, fingerprint, result from %s where key_hash = ?"
+                "select format_version, fingerprint, result, expires_at from %s where key_hash = ?"
                         .formatted(table),
                 delete(dialect).formatted(table),
                 "select " + now(dialect));

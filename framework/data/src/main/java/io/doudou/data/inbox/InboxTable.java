@@ -77,7 +77,7 @@ final class InboxTable {
             statement.setBytes(1, key.hash());
             statement.setBytes(2, key.fingerprint());
             statement.setBytes(3, new byte[0]);
-            statement.setLong(4, lifetime(key));
+            statement.setLong(4, Math.ceilDiv(lifetime(key), InboxSql.MINUTE) * InboxSql.MINUTE);
             if (dialect == Dialect.POSTGRES) {
                 statement.setLong(5, key.number());
                 statement.setString(6, idleSeconds + "s");
@@ -127,12 +127,14 @@ final class InboxTable {
                     "%s has taken effect, but its row in %s has format %s, and this release reads only %s: update this node"
                             .formatted(key.target(), InboxSchema.NAME, row.getInt(1), FORMAT));
         }
-        boolean isShadow = key.isShadow(bytes(row, 2));
+        boolean knowsTenants = row.getLong(4) % InboxSql.MINUTE == InboxSql.MINUTE - 1;
+        boolean isShadow = knowsTenants && key.isShadow(bytes(row, 2));
         return new Row(
                 !isShadow && key.matches(bytes(row, 2))
                         ? new Repeated(bytes(row, 3))
                         : new OtherArguments(),
-                isShadow);
+                isShadow,
+                knowsTenants);
     }
 
     /**
@@ -140,8 +142,9 @@ final class InboxTable {
      *
      * @param outcome for a repeat
      * @param isShadow whether it only stands for the key of some tenant
+     * @param knowsTenants whether its node would have stored a tenant
      */
-    record Row(Outcome outcome, boolean isShadow) {}
+    record Row(Outcome outcome, boolean isShadow, boolean knowsTenants) {}
 
     /** SQLite's driver may read an empty value as null. */
     private static byte[] bytes(ResultSet row, int column) throws SQLException {

@@ -3,6 +3,7 @@ package io.doudou.data.inbox;
 import io.doudou.data.Database;
 import io.doudou.data.Housekeeping;
 import io.doudou.data.OutcomeUnknown;
+import io.doudou.data.engine.Interrupts;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -62,7 +63,18 @@ final class KeptWrites {
         return result;
     }
 
+    /** Neither a caller that has left nor a write that fails keeps the others from being done. */
     private void repeat() {
-        List.copyOf(uncommitted).forEach(write -> database.transaction(() -> keep(write)));
+        RuntimeException first = null;
+        for (var write : List.copyOf(uncommitted)) {
+            try {
+                Interrupts.deferring(() -> database.transaction(() -> keep(write)));
+            } catch (RuntimeException failure) {
+                first = first == null ? failure : first;
+            }
+        }
+        if (first != null) {
+            throw first;
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.doudou.data.inbox;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.call.once.OnceScope.Seed;
 import io.doudou.call.once.OnceStore;
 import io.doudou.call.once.OnceStore.Done;
 import io.doudou.call.once.OnceStore.Outcome;
@@ -36,7 +37,8 @@ import java.util.concurrent.ConcurrentHashMap;
  *
  * A tenant has keys of its own. Nodes of 0.4 know only the key without the tenant, so that one is
  * inserted too, as a shadow. If it exists and is no shadow, such a node has run the work. If it is
- * the shadow of another tenant, the attempt goes on without one.
+ * the shadow of another tenant, the attempt goes on without one. A key that was used
+ * without a tenant is refused, because one of the two may have lost its metadata.
  */
 /** Runs work in the transaction that inserts its key. Thread-safe. */
 final class KeyedTransactions {
@@ -88,7 +90,7 @@ final class KeyedTransactions {
     void runWithoutKey(Handler handler, Callable<?> work) throws Exception {
         handlers.run(
                 handler,
-                UUID.randomUUID().toString().getBytes(UTF_8),
+                new Seed(UUID.randomUUID().toString().getBytes(UTF_8), new byte[0]),
                 run -> {
                     run.handle(work);
                     return true;
@@ -143,7 +145,11 @@ final class KeyedTransactions {
         /** Returns nothing while another attempt holds the key. */
         Optional<Outcome> run() throws Exception {
             try {
-                return handlers.run(handler, key.hash(), this::insertAndWork).or(this::find);
+                return handlers.run(
+                                handler,
+                                new Seed(key.hash(), key.fingerprint()),
+                                this::insertAndWork)
+                        .or(this::find);
             } catch (KeyLocked locked) {
                 return besidePlainKey();
             } catch (OutcomeUnknown lost) {
@@ -160,7 +166,7 @@ final class KeyedTransactions {
                 plain = null;
                 return run();
             }
-            return row.map(InboxTable.Row::outcome);
+            return row.map(it -> it.knowsTenants() ? new OnceStore.OtherArguments() : it.outcome());
         }
 
         private Optional<Outcome> find() {

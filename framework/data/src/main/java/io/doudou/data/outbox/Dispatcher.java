@@ -24,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,6 +76,9 @@ final class Dispatcher implements AutoCloseable {
     private final Set<Long> leftBehind = ConcurrentHashMap.newKeySet();
 
     private final Set<LaneDelivery> deliveries = ConcurrentHashMap.newKeySet();
+
+    /** When this process has last published on each topic. */
+    private final Map<String, Long> publishedNanos = new ConcurrentHashMap<>();
 
     private volatile Backlog backlog = Backlog.NONE;
     private volatile boolean isReady;
@@ -138,6 +142,12 @@ final class Dispatcher implements AutoCloseable {
     synchronized void wake() {
         isWoken = true;
         notifyAll();
+    }
+
+    /** Signals that an event of this topic is committed. */
+    void wake(String topic) {
+        publishedNanos.put(topic, ticker.nanos());
+        wake();
     }
 
     /** Waits until the table exists; it is created as soon as the database is reachable. */
@@ -322,7 +332,8 @@ final class Dispatcher implements AutoCloseable {
         var probes = timer.time(() -> table.probe(room(), this::deliver));
         report(probes, probes.stream().anyMatch(Attempt::isDelivered));
         var rounds = new Rounds(table, ticker, this::deliver);
-        while (rounds.hasNext() && !closed) {
+        boolean hasOthers = moveQuickly();
+        while (hasOthers && rounds.hasNext() && !closed) {
             renewLeases();
             var attempts = timer.time(() -> rounds.next(room(), takeWakeUp()));
             boolean isSomeDelivered = attempts.stream().anyMatch(Attempt::isDelivered);
@@ -330,6 +341,27 @@ final class Dispatcher implements AutoCloseable {
             report(attempts, isSomeDelivered);
         }
         return hasFailed;
+    }
+
+    /** Takes the short way as far as it leads; returns whether events may be left. */
+    private boolean moveQuickly() {
+        while (!closed) {
+            publishedNanos.values().removeIf(it -> ticker.nanos() - it > POLL_INTERVAL.toNanos());
+            var topics =
+                    publishedNanos.keySet().stream()
+                            .filter(it -> !earlierNodes.mayPublish(it))
+                            .toList();
+            var result =
+                    fanOut.flatMap(
+                            it -> timer.time(() -> it.moveQuickly(topics, table.searched())));
+            if (result.isEmpty() || result.get().hasOthers()) {
+                return true;
+            }
+            if (!result.get().mayHaveMore()) {
+                break;
+            }
+        }
+        return false;
     }
 
     /** How many further events may be in flight. */

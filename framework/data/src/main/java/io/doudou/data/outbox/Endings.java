@@ -75,6 +75,11 @@ final class Endings {
         }
     }
 
+    /** Counts events that are handled and deleted already. */
+    void countHandled(int events) {
+        handled.addAndGet(events);
+    }
+
     private static Duration silencePause(PendingDelivery delivery) {
         return SILENCE.after(delivery.unanswered() + 1L);
     }

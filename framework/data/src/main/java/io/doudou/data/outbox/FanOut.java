@@ -8,10 +8,12 @@ import io.doudou.data.outbox.StoredEvent.Lane;
 import io.doudou.time.Ticker;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -69,6 +71,34 @@ final class FanOut {
         return present.isEmpty()
                 ? attempts
                 : sql.transaction(() -> guard.keepLast(store(attempts, present)));
+    }
+
+    /**
+     * Moves the ordinary events of these topics, if the database is PostgreSQL.
+     *
+     * @param due the events that this process may take
+     */
+    Optional<QuickMove.Result> moveQuickly(Collection<String> topics, Selection due) {
+        var result =
+                sql.script()
+                        .map(
+                                script ->
+                                        new QuickMove(script)
+                                                .run(due, present(topics), ticker.now()));
+        result.ifPresent(it -> it.queues().forEach(whenAdded));
+        return result;
+    }
+
+    private Map<String, List<QueueName>> present(Collection<String> topics) {
+        var present = new HashMap<String, List<QueueName>>();
+        for (var topic : topics) {
+            try {
+                present.put(topic, queuesOf(topic));
+            } catch (RuntimeException unknown) {
+                // The usual way records it with each event.
+            }
+        }
+        return present;
     }
 
     /** Finds the queues of an event; the registry may fail or take a while. */

@@ -17,7 +17,7 @@ final class MessageColumn {
      * A query for many rows returns messages up to this size; larger ones are {@linkplain #load
      * loaded}.
      */
-    private static final int INLINE_BYTES_MAX = 8 << 10;
+    static final int INLINE_BYTES_MAX = 8 << 10;
 
     private MessageColumn() {}
 

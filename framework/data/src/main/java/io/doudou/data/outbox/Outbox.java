@@ -238,7 +238,7 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
 
     private void store(String topic, Message message) {
         table.add(topic, key(message), message);
-        database.afterCommit(dispatcher::wake);
+        database.afterCommit(() -> dispatcher.wake(topic));
     }
 
     private static String key(Message message) {

@@ -7,6 +7,7 @@ import io.doudou.data.Dialect;
 import io.doudou.data.Housekeeping;
 import io.doudou.data.sql.Jdbc;
 
+import java.sql.SQLException;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -30,10 +31,12 @@ record OutboxSql(Database database) {
 
     /** Runs work in a transaction whose statements follow indexes. */
     <T> T transaction(Supplier<T> work) {
+        boolean isNested = Housekeeping.isInTransaction(database);
         return Housekeeping.transaction(
                 database,
+                POSTGRES_PLANS,
                 () -> {
-                    if (database.dialect() == Dialect.POSTGRES) {
+                    if (database.dialect() == Dialect.POSTGRES && isNested) {
                         query(POSTGRES_PLANS, _ -> true);
                     } else if (database.dialect() == Dialect.SQLITE) {
                         // SQLite waits for its lock only in a transaction that has not read yet.
@@ -41,6 +44,12 @@ record OutboxSql(Database database) {
                     }
                     return work.get();
                 });
+    }
+
+    /** A transaction of one round trip; empty unless the database is PostgreSQL. */
+    Optional<Script> script() {
+        return Housekeeping.postgresBegin(database, POSTGRES_PLANS)
+                .map(begin -> new Script(this, begin));
     }
 
     /** An order that follows an index; H2 wants its constant columns too. */
@@ -81,15 +90,47 @@ record OutboxSql(Database database) {
                 : executeNow(sql, parameters);
     }
 
+    /**
+     * Runs an insert that may be part of the program's transaction, which goes on if it fails. The
+     * savepoint of PostgreSQL's driver would be released in a packet of its own.
+     */
+    void insert(String sql, Object... parameters) {
+        if (database.dialect() != Dialect.POSTGRES || !Housekeeping.isInTransaction(database)) {
+            execute(sql, parameters);
+            return;
+        }
+        Housekeeping.essential(
+                database,
+                connection -> {
+                    try (var statement =
+                            connection.prepareStatement(
+                                    "savepoint doudou_event; "
+                                            + quoted(sql)
+                                            + "; release doudou_event")) {
+                        return Jdbc.bound(statement, parameters).execute();
+                    } catch (SQLException failure) {
+                        try {
+                            Jdbc.execute(
+                                    connection, "rollback to doudou_event; release doudou_event");
+                        } catch (SQLException lost) {
+                            failure.addSuppressed(lost);
+                        }
+                        throw failure;
+                    }
+                });
+    }
+
     private int executeNow(String sql, Object... parameters) {
-        return database.jdbc(connection -> Jdbc.update(connection, quoted(sql), parameters));
+        return Housekeeping.direct(
+                database, connection -> Jdbc.update(connection, quoted(sql), parameters));
     }
 
     <T> List<T> query(String sql, Jdbc.RowReader<T> reader, Object... parameters) {
-        return database.jdbc(connection -> Jdbc.query(connection, quoted(sql), reader, parameters));
+        return Housekeeping.direct(
+                database, connection -> Jdbc.query(connection, quoted(sql), reader, parameters));
     }
 
-    private String quoted(String sql) {
+    String quoted(String sql) {
         return BRACKETS.matcher(sql).replaceAll(name -> database.dialect().quoted(name.group(1)));
     }
 

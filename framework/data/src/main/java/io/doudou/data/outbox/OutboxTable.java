@@ -91,7 +91,7 @@ final class OutboxTable {
 
     void add(Owner of, String topic, String key, byte[] json) {
         var isOwned = !of.equals(Owner.NONE);
-        sql.execute(
+        sql.insert(
                 """
                 insert into %s ([topic], [event_key], [message], [published_at],
                     [due_at], [attempts], [failure]) values (?, ?, ?, ?, ?, ?, ?)\
@@ -113,7 +113,7 @@ final class OutboxTable {
      * @param delivery is called once with up to {@code max} events in their order
      */
     List<Attempt> take(int max, Function<List<StoredEvent>, List<Attempt>> delivery) {
-        return take(() -> claims.firstOfLanes(max, due().and(unsubscribed.others())), delivery);
+        return take(() -> claims.firstOfLanes(max, searched()), delivery);
     }
 
     /** Tries one event of each of at most {@code max} topics that had no queue a while ago. */
@@ -126,6 +126,11 @@ final class OutboxTable {
         var attempts = take(() -> claims.firstOfLanes(max, chosen), delivery);
         unsubscribed.probed(ids, attempts);
         return attempts;
+    }
+
+    /** The rows that a search would consider now. */
+    Selection searched() {
+        return due().and(unsubscribed.others());
     }
 
     private Selection due() {

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -76,6 +77,9 @@ final class QueueWorker {
     private Instant renewAt = Instant.MIN;
     private Instant repairAt = Instant.MIN;
     private Instant pausedUntil = Instant.MIN;
+
+    /** Whether the last quick step has left work to a careful one. */
+    private boolean needsCare;
 
     /** An attempt, and the id of the member that makes it. */
     private record Running(Thread thread, AtomicReference<String> member) {}
@@ -161,7 +165,7 @@ final class QueueWorker {
         running.keySet().removeAll(over.keySet());
         ended.keySet().removeAll(over.keySet());
         claim.deliveries().forEach(this::begin);
-        if (running.isEmpty()) {
+        if (running.isEmpty() && (!needsCare || capacity == 0)) {
             idleAfter = wakeUp;
         }
         var poll = now.plus(capacity == 0 ? ABSENCE_PAUSE : POLL_INTERVAL);
@@ -209,6 +213,49 @@ final class QueueWorker {
 
     private Claim change(Map<PendingDelivery, Ending> over, int capacity, Instant now) {
         var others = running.keySet().stream().filter(each -> !over.containsKey(each)).toList();
+        var script = table.sql().script().filter(_ -> isOrdinary(over, others, now));
+        return script.isPresent()
+                ? changeQuickly(script.get(), over.keySet(), others, capacity, now)
+                : changeCarefully(over, others, capacity, now);
+    }
+
+    private boolean isOrdinary(
+            Map<PendingDelivery, Ending> over, List<PendingDelivery> others, Instant now) {
+        return !needsCare
+                && leftUntil.isEmpty()
+                && (others.isEmpty() || now.isBefore(renewAt))
+                && over.values().stream().allMatch(it -> it instanceof Ending.Judged(Handled _))
+                && others.stream()
+                        .noneMatch(
+                                it -> isSuspect(it) || it.bytes() > MessageColumn.INLINE_BYTES_MAX);
+    }
+
+    private Claim changeQuickly(
+            Script script,
+            Set<PendingDelivery> handled,
+            List<PendingDelivery> others,
+            int capacity,
+            Instant now) {
+        int room = Math.max(0, capacity - others.size());
+        var result =
+                new QuickStep(script, table.queue())
+                        .run(handled, room, UNANSWERED_SUSPECT, now, now.plus(LEASE));
+        endings.countHandled(handled.size());
+        if (others.isEmpty()) {
+            renewAt = now.plus(POLL_INTERVAL);
+        }
+        needsCare =
+                !result.isComplete()
+                        || (room > 0 && result.claimed().isEmpty() && !now.isBefore(repairAt));
+        return new Claim(result.claimed(), needsCare ? Optional.of(now) : result.nextDue());
+    }
+
+    private Claim changeCarefully(
+            Map<PendingDelivery, Ending> over,
+            List<PendingDelivery> others,
+            int capacity,
+            Instant now) {
+        needsCare = false;
         var isRenewing = !now.isBefore(renewAt);
         var claim =
                 table.sql()

@@ -63,7 +63,8 @@ public final class Jdbc {
         }
     }
 
-    private static PreparedStatement bound(PreparedStatement statement, Object[] parameters)
+    /** Sets the parameters of a statement, and returns it. */
+    public static PreparedStatement bound(PreparedStatement statement, Object[] parameters)
             throws SQLException {
         for (int i = 0; i < parameters.length; i++) {
             switch (parameters[i]) {

@@ -422,11 +422,8 @@ abstract class InboxContract {
         var hash = "eaff0df541e109b9483edb182e64169375e723940e3b05e7549d9a93fd92639b";
         var result = binary(HexFormat.of().formatHex(new byte[] {'4', '2'}));
         execute(
-                "insert into doudou_inbox values (%s, %s, %s, 0, 1)"
-                        .formatted(
-                                binary(hash),
-                                binary(HexFormat.of().formatHex(call("a").fingerprint())),
-                                result));
+                "insert into doudou_inbox values (%s, '', %s, 0, 1)"
+                        .formatted(binary(hash), result));
         assertThat(run(call("a"), this::post)).isEqualTo("repeated 42");
         execute("update doudou_inbox set format_version = 2");
         assertThatIllegalStateException()

@@ -31,6 +31,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntConsumer;
 
@@ -209,6 +210,27 @@ abstract class OwnTermsContract {
     }
 
     @Test
+    void keptRowsOutlastAnInterruptAndOneThatFails() {
+        var runs = new AtomicInteger();
+        Runnable method =
+                () -> {
+                    Inbox.keep(
+                            () ->
+                                    sql(
+                                            runs.incrementAndGet() == 1
+                                                    ? "update hall set stock = 1"
+                                                    : "nonsense"));
+                    Inbox.keep(() -> sql("insert into ticket values (1)"));
+                    Thread.currentThread().interrupt();
+                    throw new Fault(504, "bank.slow", "The bank has not responded.");
+                };
+
+        assertThatThrownBy(() -> run(inbox, method)).isInstanceOf(StatementRefused.class);
+        assertThat(Thread.interrupted()).isTrue();
+        assertThat(number("select count(*) from ticket")).isOne();
+    }
+
+    @Test
     void termsForAnUnknownHandlerStopTheStart() {
         inbox.forHandler("POST /other");
         assertThatThrownBy(inbox::requireKnownHandlers)
@@ -236,6 +258,8 @@ abstract class OwnTermsContract {
     void aTenantFindsTheKeysOfANodeThatKnowsNoTenantsAndThatNodeFindsTheirs() throws Exception {
         for (var key : List.of(call("earlier"), event("earlier"))) {
             assertThat(Keys.run(inbox, key, () -> "earlier")).isEqualTo("done earlier");
+            assertThat(as("tenant", "north", key)).isEqualTo("other arguments");
+            sql("update doudou_inbox set expires_at = expires_at - 1"); // As such a node writes it.
             assertThat(as("tenant", "north", key)).isEqualTo("repeated earlier");
         }
         for (var key : List.of(call("later"), event("later"))) {

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * Starts the requests of one route of a new node only as fast as the processors finish them. The
@@ -42,13 +43,19 @@ public final class ColdQueue {
 
     private final Ticker ticker;
     private final int busyMax;
+    private final AtomicInteger activeRoutes;
     private volatile boolean isOver;
 
     // Guarded by this. The values say since when.
     private final SequencedMap<Entry, Long> waiting = new LinkedHashMap<>();
     private final Map<Entry, Long> running = new HashMap<>();
     private final ColdPatience timeout = new ColdPatience();
-    private int limit;
+    private int notComputing;
+
+    /** The limit while no handler computes; otherwise 0. */
+    private int doubledLimit;
+
+    private boolean isActive;
     private int admitted;
     private long firstNanos;
     private boolean isReviewed;
@@ -69,11 +76,13 @@ public final class ColdQueue {
 
     /**
      * @param busyMax how many handlers may want a processor at a time
+     * @param activeRoutes counts the queues of the node that run a request, and so share that
+     *     number
      */
-    ColdQueue(Ticker ticker, int busyMax) {
+    ColdQueue(Ticker ticker, int busyMax, AtomicInteger activeRoutes) {
         this.ticker = ticker;
         this.busyMax = busyMax;
-        this.limit = busyMax;
+        this.activeRoutes = activeRoutes;
     }
 
     boolean isOver() {
@@ -92,8 +101,9 @@ public final class ColdQueue {
             firstNanos = now;
         }
         isOver = admitted >= COLD_REQUESTS || now - firstNanos > COLD_TIME.toNanos();
-        if (waiting.isEmpty() && running.size() < limit) {
+        if (waiting.isEmpty() && running.size() < limit()) {
             running.put(entry, now);
+            noteActivity();
             admitted++;
             // Counts as a caller that has not left.
             var _ = timeout.refuses(0, now);
@@ -123,12 +133,27 @@ public final class ColdQueue {
     public synchronized boolean review() {
         if (!waiting.isEmpty()) {
             var busy = busy();
-            limit = busy == 0 && wasIdle ? 2 * running.size() : running.size() - busy + busyMax;
+            notComputing = running.size() - busy;
+            doubledLimit = busy == 0 && wasIdle ? 2 * running.size() : 0;
             wasIdle = busy == 0;
             release();
         }
         isReviewed = !waiting.isEmpty();
         return isReviewed;
+    }
+
+    /** Each route gets one handler at least, so that none starves. */
+    private int limit() {
+        return doubledLimit > 0
+                ? doubledLimit
+                : notComputing + Math.max(1, busyMax / Math.max(1, activeRoutes.get()));
+    }
+
+    private void noteActivity() {
+        if (isActive == running.isEmpty()) {
+            isActive = !isActive;
+            activeRoutes.addAndGet(isActive ? 1 : -1);
+        }
     }
 
     private int busy() {
@@ -141,7 +166,7 @@ public final class ColdQueue {
     }
 
     private void release() {
-        while (!waiting.isEmpty() && (isOver || running.size() < limit)) {
+        while (!waiting.isEmpty() && (isOver || running.size() < limit())) {
             var now = ticker.nanos();
             var next = waiting.pollFirstEntry();
             var isRefused = timeout.refuses(now - next.getValue(), now);
@@ -149,5 +174,6 @@ public final class ColdQueue {
             running.put(next.getKey(), now);
             next.getKey().release(isRefused);
         }
+        noteActivity();
     }
 }

@@ -9,6 +9,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Decides which requests of one route may run, and counts the others. Thread-safe. */
@@ -45,8 +46,8 @@ public abstract sealed class Gate permits AdaptiveGate, FixedGate {
         return queue == null || queue.isOver() ? null : queue;
     }
 
-    final void beginCold() {
-        cold = new ColdQueue(ticker, 2 * Runtime.getRuntime().availableProcessors());
+    final void beginCold(AtomicInteger activeRoutes) {
+        cold = new ColdQueue(ticker, 2 * Runtime.getRuntime().availableProcessors(), activeRoutes);
     }
 
     /** In place of {@link #arrive}, for a request that has waited too long. */

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** The gates of an application's routes, as the settings ask for them. Thread-safe. */
 public final class LoadShedding {
@@ -111,9 +112,10 @@ public final class LoadShedding {
 
     /** Protects the routes without a fixed limit while their code is not compiled yet. */
     public void beginCold() {
+        var activeRoutes = new AtomicInteger();
         for (var gate : gates.values()) {
             if (gate instanceof AdaptiveGate) {
-                gate.beginCold();
+                gate.beginCold(activeRoutes);
             }
         }
     }

@@ -11,6 +11,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /** The queue of a cold route, with two handlers that may compute at a time. */
@@ -19,10 +20,21 @@ class ColdQueueTest {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
 
     private final ManualTicker clock = new ManualTicker();
-    private final ColdQueue queue = new ColdQueue(clock, 2);
+    private final ColdQueue queue = new ColdQueue(clock, 2, new AtomicInteger());
     private final Deque<Arrival> running = new ArrayDeque<>();
     private final List<Arrival> refused = new ArrayList<>();
     private boolean handlersCompute = true;
+
+    @Test
+    void twentyRoutesShareTheProcessors() {
+        var active = new AtomicInteger();
+        var routes = Stream.generate(() -> new ColdQueue(clock, 20, active)).limit(20).toList();
+        for (int i = 0; i < 20; i++) {
+            routes.forEach(it -> it.enter(new Arrival()));
+        }
+
+        assertThat(routes).as("one of twenty requests runs").allMatch(it -> it.length() == 19);
+    }
 
     @Test
     void computingHandlersTakeTurnsInTheOrderOfArrival() {

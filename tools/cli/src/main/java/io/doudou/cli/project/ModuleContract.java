@@ -164,6 +164,7 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
     /** As above, and notes the routes that other services have taken over. */
     public void write(List<MovedRoute> moved) {
         var next = next();
+        var names = moved.stream().map(MovedRoute::name).toList();
         var notes =
                 Stream.concat(next.ordered().stream(), moved.stream().map(MovedRoute::summary))
                         .toList();
@@ -172,7 +173,15 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
                                 next.sections(),
                                 next.format(),
                                 next.isHttpOnly(),
-                                next.accepted(),
+                                noted(
+                                        released.accepted(),
+                                        breaks().stream()
+                                                .filter(
+                                                        it ->
+                                                                !(it.isRemoval()
+                                                                        && names.contains(
+                                                                                it.name())))
+                                                .toList()),
                                 notes,
                                 next.names())
                         .text());
@@ -189,6 +198,18 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
                 .stream()
                 .filter(it -> names.contains(it.name()))
                 .toList();
+    }
+
+    /**
+     * What has changed in the routes that it has removed, and that one of these modules has now.
+     */
+    public List<String> changesOfMoved(List<ModuleContract> all) {
+        return breaks().stream().anyMatch(Break::isRemoval)
+                ? MovedRoute.changesOnTheWay(
+                        released,
+                        all.stream().map(ModuleContract::current).toList(),
+                        LocalDate.now(ZoneOffset.UTC))
+                : List.of();
     }
 
     /** Replaces the file. */

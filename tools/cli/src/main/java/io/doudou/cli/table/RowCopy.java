@@ -9,6 +9,7 @@ import io.doudou.cli.shell.Terminal;
 import io.doudou.data.DatabaseAddress;
 import io.doudou.data.Dialect;
 import io.doudou.data.schema.Catalog;
+import io.doudou.data.schema.Planner;
 import io.doudou.data.schema.RecordDescription;
 
 import java.sql.Connection;
@@ -19,7 +20,7 @@ import java.sql.Types;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /** Copies tables between two databases of one kind, in one transaction and from one snapshot. */
@@ -72,6 +73,15 @@ public final class RowCopy {
                     "the other database has none of these tables",
                     records.stream().map(RecordDescription::name).toList());
         }
+        records.stream()
+                .filter(it -> !tables.contains(it))
+                .forEach(
+                        it ->
+                                terminal.warning(
+                                        it.name()
+                                                + " stays empty, because the other database has no"
+                                                + " table of that name"));
+        warnOfRules(tables);
         from.setTransactionIsolation(
                 dialect == Dialect.H2 || dialect == Dialect.SQLITE
                         ? Connection.TRANSACTION_SERIALIZABLE
@@ -80,11 +90,15 @@ public final class RowCopy {
         to.setAutoCommit(false);
         long rows = 0;
         try {
+            if (dialect == Dialect.POSTGRES) {
+                // A policy then refuses the query, instead of hiding rows.
+                execute(from, "set local row_security = off");
+            }
             for (var table : tables) {
                 rows += copy(table);
             }
             for (var table : tables) {
-                continueKeys(table);
+                new GeneratedKeys(from, to, dialect).continueIn(table);
             }
             to.commit();
         } catch (SQLException refused) {
@@ -93,6 +107,44 @@ public final class RowCopy {
             to.rollback();
         }
         return rows;
+    }
+
+    /** Names what migrations have added to the old tables, and the new ones lack. */
+    private void warnOfRules(List<RecordDescription> tables) throws SQLException {
+        var missing = new ArrayList<>(rules(from, tables));
+        missing.removeAll(rules(to, tables));
+        missing.forEach(
+                it ->
+                        terminal.warning(
+                                "only the old table has this, so add it by a migration: " + it));
+    }
+
+    private List<String> rules(Connection connection, List<RecordDescription> tables)
+            throws SQLException {
+        var rules =
+                new ArrayList<>(
+                        new Planner(Catalog.of(connection), new Planner.Terms(false, Map.of()))
+                                .propose(tables)
+                                .kept());
+        if (dialect == Dialect.POSTGRES) {
+            var all =
+                    texts(
+                            connection,
+                            """
+                            select 'the policy ' || polname || ' on ' || polrelid::regclass from pg_policy union all
+                            select 'the trigger ' || tgname || ' on ' || tgrelid::regclass from pg_trigger where not tgisinternal\
+                            """);
+            all.stream()
+                    .filter(
+                            rule ->
+                                    tables.stream()
+                                            .anyMatch(
+                                                    it ->
+                                                            rule.replace("\"", "")
+                                                                    .endsWith(" on " + it.name())))
+                    .forEach(rules::add);
+        }
+        return rules;
     }
 
     /** The order within a cycle is left to the database to refuse. */
@@ -124,7 +176,7 @@ public final class RowCopy {
                     "nothing was copied, because %s has rows already; only empty tables are filled"
                             .formatted(table.name()));
         }
-        var columns = sharedColumns(table.name());
+        var columns = new SharedColumns(from, to, dialect, terminal).of(table.name());
         var list = columns.stream().map(dialect::quoted).collect(Collectors.joining(", "));
         var keys =
                 table.columns().stream()
@@ -153,40 +205,6 @@ public final class RowCopy {
             long count = transfer(reader.executeQuery(query), writer, step);
             step.done();
             return count;
-        }
-    }
-
-    private List<String> sharedColumns(String table) throws SQLException {
-        var wanted = columns(to, table);
-        var shared = new ArrayList<String>();
-        for (var column : columns(from, table)) {
-            if (wanted.contains(column)) {
-                shared.add(column);
-            } else {
-                terminal.warning(
-                        "%s.%s is not copied, because this service has no such column"
-                                .formatted(table, column));
-            }
-        }
-        wanted.stream()
-                .filter(it -> !shared.contains(it))
-                .forEach(
-                        it ->
-                                terminal.warning(
-                                        "%s.%s is new, and gets its default".formatted(table, it)));
-        return shared;
-    }
-
-    private List<String> columns(Connection connection, String table) throws SQLException {
-        try (var statement = connection.createStatement();
-                var none =
-                        statement.executeQuery(
-                                "select * from " + dialect.quoted(table) + " where 1 = 0")) {
-            var names = new ArrayList<String>();
-            for (int i = 1; i <= none.getMetaData().getColumnCount(); i++) {
-                names.add(none.getMetaData().getColumnName(i));
-            }
-            return names;
         }
     }
 
@@ -219,34 +237,6 @@ public final class RowCopy {
             writer.setString(column, rows.getString(column));
         } else {
             writer.setObject(column, rows.getObject(column));
-        }
-    }
-
-    /** The other databases continue after the highest key by themselves. */
-    private void continueKeys(RecordDescription table) throws SQLException {
-        var name = dialect.quoted(table.name());
-        for (var key : table.columns()) {
-            if (key.generated() && Set.of("INT", "LONG", "SHORT").contains(key.kind())) {
-                var column = dialect.quoted(key.name());
-                var next =
-                        texts(to, "select coalesce(max(%s), 0) + 1 from %s".formatted(column, name))
-                                .getFirst();
-                if (dialect == Dialect.POSTGRES) {
-                    try (var statement =
-                            to.prepareStatement(
-                                    "select setval(pg_get_serial_sequence(?, ?), ?, false)")) {
-                        statement.setString(1, name);
-                        statement.setString(2, key.name());
-                        statement.setLong(3, Long.parseLong(next));
-                        statement.execute();
-                    }
-                } else if (dialect == Dialect.H2) {
-                    execute(
-                            to,
-                            "alter table %s alter column %s restart with %s"
-                                    .formatted(name, column, next));
-                }
-            }
         }
     }
 }

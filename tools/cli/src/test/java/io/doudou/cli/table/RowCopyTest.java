@@ -70,6 +70,7 @@ class RowCopyTest {
     void postgres() throws SQLException {
         try (var server = DatabaseServer.postgres()) {
             check(_ -> server.newDatabase());
+            refusesToRoundOrToMissRows(server);
         }
     }
 
@@ -78,6 +79,21 @@ class RowCopyTest {
     void mariaDb() throws SQLException {
         try (var server = DatabaseServer.mariaDb()) {
             check(_ -> server.newDatabase());
+        }
+    }
+
+    private static void refusesToRoundOrToMissRows(DatabaseServer server) throws SQLException {
+        try (var from = withTables(server.newDatabase());
+                var to = withTables(server.newDatabase())) {
+            execute(from, "alter table bill alter total type numeric(20, 4)");
+            assertThatThrownBy(() -> copy(from, to))
+                    .hasMessageContaining("bill.total has another type");
+            execute(to, "alter table bill alter total type numeric");
+            execute(
+                    from,
+                    "alter table bill enable row level security; create role clerk; grant select on"
+                            + " bill, line to clerk; set role clerk");
+            assertThatThrownBy(() -> copy(from, to)).hasMessageContaining("row-level security");
         }
     }
 
@@ -90,6 +106,8 @@ class RowCopyTest {
                             + " 1234567890.12, true, '2027-03-28 02:30:00.000001', '{\"a\": 1}')");
             execute(from, "insert into bill (note) values (null)");
             execute(from, "insert into line values (1, 2)");
+            execute(from, "insert into bill (note) values ('gone')");
+            execute(from, "delete from bill where id = 3");
             execute(to, "insert into bill (id) values (9)");
             execute(to, "insert into line values (1, 9)");
             assertThatThrownBy(() -> copy(from, to)).hasMessageContaining("bill has rows already");
@@ -102,7 +120,7 @@ class RowCopyTest {
                 assertThat(texts(to, query)).isEqualTo(texts(from, query));
             }
             execute(to, "insert into bill (note) values ('next')");
-            assertThat(texts(to, "select id from bill where id > 2")).hasSize(1);
+            assertThat(texts(to, "select id from bill where id > 3")).hasSize(1);
         }
     }
 
