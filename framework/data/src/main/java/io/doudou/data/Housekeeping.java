@@ -95,10 +95,10 @@ public final class Housekeeping {
      * The SQL that begins a transaction like {@link #transaction}'s on a connection in auto-commit
      * mode.
      *
-     * @return empty unless the database is PostgreSQL, outside of a test's one transaction
+     * @return empty unless the database is PostgreSQL
      */
     public static Optional<String> postgresBegin(Database database, String settings) {
-        return database.dialect() == Dialect.POSTGRES && !database.connections().isHeld()
+        return database.dialect() == Dialect.POSTGRES
                 ? Optional.of("begin " + postgresTerms(database, settings))
                 : Optional.empty();
     }
@@ -176,6 +176,11 @@ public final class Housekeeping {
                                 throw Failures.behindLibrary(failure);
                             }
                         });
+    }
+
+    /** Whether all statements share the one transaction of a test. */
+    public static boolean isHeld(Database database) {
+        return database.connections().isHeld();
     }
 
     /** The size of the pool. */

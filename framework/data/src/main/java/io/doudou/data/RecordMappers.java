@@ -5,6 +5,7 @@ import org.jooq.Record;
 import org.jooq.RecordMapper;
 import org.jooq.RecordMapperProvider;
 import org.jooq.RecordType;
+import org.jooq.TableField;
 import org.jooq.exception.MappingException;
 import org.jooq.impl.DSL;
 import org.jspecify.annotations.Nullable;
@@ -14,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /**
  * Makes jOOQ's {@code fetchInto(Book.class)} and its like fill records by name: those of tables by
@@ -170,7 +172,16 @@ final class RecordMappers implements RecordMapperProvider, RecordMatcher {
         @SuppressWarnings(
                 "ReferenceEquality") // The rows of one result share it; equals renders SQL.
         boolean isFor(RecordType<?> other) {
-            return rowType == other;
+            if (rowType == other) {
+                return true;
+            }
+            // The columns of tables are constants, so a query that is built again has the same.
+            return rowType.size() == other.size()
+                    && IntStream.range(0, other.size())
+                            .allMatch(
+                                    i ->
+                                            rowType.field(i) instanceof TableField
+                                                    && rowType.field(i) == other.field(i));
         }
     }
 }

@@ -34,7 +34,7 @@ record ShopBench(Report report, Duration warmUpMax, Map<String, Double> figures)
         var bench =
                 new ShopBench(
                         new Report(),
-                        Duration.ofMinutes(arguments.contains("--quick") ? 3 : 10),
+                        Duration.ofMinutes(arguments.contains("--quick") ? 4 : 20),
                         new HashMap<>());
         try {
             for (var part : Parts.selected(arguments, PARTS)) {

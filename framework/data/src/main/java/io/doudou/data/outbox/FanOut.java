@@ -31,6 +31,7 @@ final class FanOut {
     private final Ticker ticker;
     private final OrderGuard guard;
     private final LateQueues late;
+    private final Optional<QuickMove> quickMove;
 
     /**
      * @param declared the queues of the system, which may not have subscribed yet
@@ -50,6 +51,7 @@ final class FanOut {
         this.whenAdded = whenAdded;
         this.ticker = ticker;
         this.guard = guard;
+        this.quickMove = sql.script().map(QuickMove::new);
         this.late = new LateQueues(ticker);
     }
 
@@ -80,11 +82,9 @@ final class FanOut {
      */
     Optional<QuickMove.Result> moveQuickly(Collection<String> topics, Selection due) {
         var result =
-                sql.script()
-                        .map(
-                                script ->
-                                        new QuickMove(script)
-                                                .run(due, present(topics), ticker.now()));
+                quickMove
+                        .filter(QuickMove::isUsable)
+                        .map(it -> it.run(due, present(topics), ticker.now()));
         result.ifPresent(it -> it.queues().forEach(whenAdded));
         return result;
     }

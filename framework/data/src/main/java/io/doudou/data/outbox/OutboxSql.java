@@ -29,6 +29,10 @@ record OutboxSql(Database database) {
                 set_config('jit', 'off', true)\
             """;
 
+    /** Planning a script would cost the server more than running it. */
+    private static final String ONE_PLAN =
+            ", set_config('plan_cache_mode', 'force_generic_plan', true)";
+
     /** Runs work in a transaction whose statements follow indexes. */
     <T> T transaction(Supplier<T> work) {
         boolean isNested = Housekeeping.isInTransaction(database);
@@ -48,7 +52,7 @@ record OutboxSql(Database database) {
 
     /** A transaction of one round trip; empty unless the database is PostgreSQL. */
     Optional<Script> script() {
-        return Housekeeping.postgresBegin(database, POSTGRES_PLANS)
+        return Housekeeping.postgresBegin(database, POSTGRES_PLANS + ONE_PLAN)
                 .map(begin -> new Script(this, begin));
     }
 

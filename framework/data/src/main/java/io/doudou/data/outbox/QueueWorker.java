@@ -60,6 +60,7 @@ final class QueueWorker {
     private final Ticker ticker;
     private final Loop loop;
     private final StepTimer timer;
+    private final Optional<QuickStep> quickStep;
 
     private final Map<PendingDelivery, Running> running = new ConcurrentHashMap<>();
     private final Map<PendingDelivery, Ending> ended = new ConcurrentHashMap<>();
@@ -99,6 +100,7 @@ final class QueueWorker {
         this.members = members;
         this.endings = endings;
         this.ticker = ticker;
+        this.quickStep = table.sql().script().map(it -> QuickStep.of(it, table.queue()));
         this.timer = new StepTimer(ticker);
         this.loop = new Loop(workers, "outbox-queue", table.sql().database(), this::timedStep);
     }
@@ -213,9 +215,9 @@ final class QueueWorker {
 
     private Claim change(Map<PendingDelivery, Ending> over, int capacity, Instant now) {
         var others = running.keySet().stream().filter(each -> !over.containsKey(each)).toList();
-        var script = table.sql().script().filter(_ -> isOrdinary(over, others, now));
-        return script.isPresent()
-                ? changeQuickly(script.get(), over.keySet(), others, capacity, now)
+        var step = quickStep.filter(it -> it.script().isUsable() && isOrdinary(over, others, now));
+        return step.isPresent()
+                ? changeQuickly(step.get(), over.keySet(), others, capacity, now)
                 : changeCarefully(over, others, capacity, now);
     }
 
@@ -231,15 +233,13 @@ final class QueueWorker {
     }
 
     private Claim changeQuickly(
-            Script script,
+            QuickStep step,
             Set<PendingDelivery> handled,
             List<PendingDelivery> others,
             int capacity,
             Instant now) {
         int room = Math.max(0, capacity - others.size());
-        var result =
-                new QuickStep(script, table.queue())
-                        .run(handled, room, UNANSWERED_SUSPECT, now, now.plus(LEASE));
+        var result = step.run(handled, room, UNANSWERED_SUSPECT, now, now.plus(LEASE));
         endings.countHandled(handled.size());
         if (others.isEmpty()) {
             renewAt = now.plus(POLL_INTERVAL);

@@ -20,7 +20,7 @@ import java.util.Map;
  * Moves ordinary events from the outbox to their queues in one round trip to PostgreSQL.
  * Thread-safe.
  */
-record QuickMove(Script script) {
+final class QuickMove {
 
     private static final int ROWS_MAX = 200;
 
@@ -66,6 +66,19 @@ from (select 1) as one left join doudou_outbox_queue q on q.id = any(array(selec
 """
                     .formatted("CONDITION", ROWS_MAX, DeliveryTable.PARKED, DeliveryTable.READY);
 
+    private final Script script;
+
+    /** The latest condition, and its script. */
+    private volatile Map.Entry<String, String> latest = Map.entry("", "");
+
+    QuickMove(Script script) {
+        this.script = script;
+    }
+
+    boolean isUsable() {
+        return script.isUsable();
+    }
+
     /**
      * @param due the number of events that this process could have taken, up to a limit
      * @param queues those that have got events
@@ -95,12 +108,25 @@ from (select 1) as one left join doudou_outbox_queue q on q.id = any(array(selec
         parameters.addAll(due.parameters());
         parameters.addAll(due.parameters());
         parameters.addAll(List.of(FailureColumn.OWNED, now.toEpochMilli(), now.toEpochMilli()));
-        var sql = SQL.replace("CONDITION", script.sql().quoted(due.condition()));
-        var rows = script.run(sql, QuickMove::result, parameters);
+
+        var rows = script.run(text(due.condition()), QuickMove::result, parameters);
         return new Result(
                 rows.getFirst().due(),
                 rows.getFirst().moved(),
                 rows.stream().flatMap(it -> it.queues().stream()).toList());
+    }
+
+    private String text(String condition) {
+        var known = latest;
+        if (!known.getKey().equals(condition)) {
+            known =
+                    Map.entry(
+                            condition,
+                            script.around(
+                                    SQL.replace("CONDITION", script.sql().quoted(condition))));
+            latest = known;
+        }
+        return known.getValue();
     }
 
     private static Result result(ResultSet row) throws SQLException {

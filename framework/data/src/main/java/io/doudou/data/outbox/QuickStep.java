@@ -11,7 +11,7 @@ import java.util.Optional;
  * handled events, and claims the next. It changes the rows as {@link DeliveryTable} does, under the
  * same lock. Thread-safe.
  */
-record QuickStep(Script script, QueueName queue) {
+record QuickStep(Script script, String text, long queueId) {
 
     private static final String SQL =
 """
@@ -45,6 +45,11 @@ select %3$s, id in (select id from claimed) from first\
 
     private record Row(PendingDelivery delivery, boolean isClaimed) {}
 
+    static QuickStep of(Script script, QueueName queue) {
+        var columns = script.sql().quoted(PendingDelivery.columns(script.sql()));
+        return new QuickStep(script, script.around(SQL.replace("COLUMNS", columns)), queue.id());
+    }
+
     /**
      * @param room the most events to claim
      * @param suspect an event with so many unanswered attempts needs care, as does a large one
@@ -55,19 +60,17 @@ select %3$s, id in (select id from claimed) from first\
             int suspect,
             Instant now,
             Instant until) {
-        var sql =
-                SQL.replace("COLUMNS", script.sql().quoted(PendingDelivery.columns(script.sql())));
-        long id = queue.id();
+
         var rows =
                 script.run(
-                        sql,
+                        text,
                         row -> new Row(PendingDelivery.of(row), row.getBoolean(12)),
                         List.of(
-                                id,
+                                queueId,
                                 Script.array(handled.stream().map(PendingDelivery::id)),
                                 Script.array(handled.stream().map(PendingDelivery::token)),
-                                id,
-                                id,
+                                queueId,
+                                queueId,
                                 (long) room,
                                 now.toEpochMilli(),
                                 until.toEpochMilli(),

@@ -22,17 +22,22 @@ import java.util.stream.Stream;
  */
 record Script(OutboxSql sql, String begin) {
 
-    /**
-     * Runs statements, and returns the rows of the last one that has any columns.
-     *
-     * @param statements separated by semicolons
-     */
-    <T> List<T> run(String statements, Jdbc.RowReader<T> reader, List<Object> parameters) {
+    /** A script would commit the one transaction of a test. */
+    boolean isUsable() {
+        return !Housekeeping.isHeld(sql.database());
+    }
+
+    /** The whole text for statements that are separated by semicolons. */
+    String around(String statements) {
+        return begin + "; " + statements + "; commit";
+    }
+
+    /** Runs a text of {@link #around}, and returns the rows of its last query. */
+    <T> List<T> run(String text, Jdbc.RowReader<T> reader, List<Object> parameters) {
         return Housekeeping.direct(
                 sql.database(),
                 connection -> {
-                    try (var statement =
-                            connection.prepareStatement(begin + "; " + statements + "; commit")) {
+                    try (var statement = connection.prepareStatement(text)) {
                         return lastRows(Jdbc.bound(statement, parameters.toArray()), reader);
                     } catch (SQLException failure) {
                         rollBack(connection, failure);

@@ -110,7 +110,7 @@ class QuickWayTest {
     void aScriptThatFailsLeavesNoTransactionOpen() {
         var script = new OutboxSql(database).script().orElseThrow();
 
-        assertThatThrownBy(() -> script.run("select 1 / 0", _ -> true, List.of()))
+        assertThatThrownBy(() -> script.run(script.around("select 1 / 0"), _ -> true, List.of()))
                 .isInstanceOf(DatabaseException.class);
 
         assertThat(
