@@ -16,7 +16,7 @@ module io.doudou.core {
             io.doudou.security;
     exports io.doudou.call.once to
             io.doudou.app,
-                        io.doudou.data,
+            io.doudou.data,
             io.doudou.http.client,
             io.doudou.http.server,
             io.doudou.process;

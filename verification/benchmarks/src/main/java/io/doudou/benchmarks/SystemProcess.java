@@ -19,9 +19,8 @@ import java.util.stream.Stream;
  */
 final class SystemProcess implements AutoCloseable {
 
-    /** Where {@code dev/tools} installs the Go programs that it builds. */
-    private static final Path BUILT =
-            Path.of(System.getProperty("user.home"), ".cache", "doudou", "go", "bin");
+    /** Where {@code dev/tools} installs programs. */
+    private static final Path TOOLS = Path.of(System.getProperty("user.home"), ".cache", "doudou");
 
     private final SystemKind kind;
     private final Path program;
@@ -57,7 +56,9 @@ final class SystemProcess implements AutoCloseable {
 
     private static Optional<Path> program(String name) {
         var path = System.getenv().getOrDefault("PATH", "").split(File.pathSeparator);
-        return Stream.concat(Arrays.stream(path).map(Path::of), Stream.of(BUILT))
+        return Stream.concat(
+                        Arrays.stream(path).map(Path::of),
+                        Stream.of(TOOLS.resolve("bin"), TOOLS.resolve("go/bin")))
                 .map(folder -> folder.resolve(name))
                 .filter(Files::isExecutable)
                 .findFirst();

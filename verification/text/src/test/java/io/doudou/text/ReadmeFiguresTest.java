@@ -27,9 +27,19 @@ class ReadmeFiguresTest {
         assertRow("requests.call.%s.us", 1, "%.0f µs");
     }
 
+    @Test
+    void theFiguresOfAnOrderAreThoseOfTheBenchmark() {
+        assertRow(List.of("http", "spring"), "shop.%s.orders", 1, "%.0f");
+        assertRow(List.of("http", "spring"), "shop.%s.alone.trips", 1, "%.0f");
+    }
+
     private static void assertRow(String key, int divisor, String format) {
+        assertRow(COLUMNS, key, divisor, format);
+    }
+
+    private static void assertRow(List<String> columns, String key, int divisor, String format) {
         var row =
-                COLUMNS.stream()
+                columns.stream()
                         .map(column -> recorded(key.formatted(column)) / divisor)
                         .map(figure -> String.format(Locale.ROOT, format, figure))
                         .collect(joining(" | ", "| ", " |\n"));

@@ -77,7 +77,7 @@ final class Dispatcher implements AutoCloseable {
 
     private final Set<LaneDelivery> deliveries = ConcurrentHashMap.newKeySet();
 
-    /** When this process has last published on each topic. */
+    /** When this process has last published on each topic, or found a backlog of it. */
     private final Map<String, Long> publishedNanos = new ConcurrentHashMap<>();
 
     private volatile Backlog backlog = Backlog.NONE;
@@ -339,8 +339,23 @@ final class Dispatcher implements AutoCloseable {
             boolean isSomeDelivered = attempts.stream().anyMatch(Attempt::isDelivered);
             hasFailed |= !attempts.stream().allMatch(Attempt::isDelivered);
             report(attempts, isSomeDelivered);
+            if (isOrdinaryBacklog(attempts)) {
+                attempts.forEach(it -> publishedNanos.put(it.event().topic(), ticker.nanos()));
+                hasOthers = moveQuickly();
+            }
         }
         return hasFailed;
+    }
+
+    /** Further rounds would keep the queues locked, and their workers waiting. */
+    private static boolean isOrdinaryBacklog(List<Attempt> round) {
+        return round.size() >= EVENTS_MAX
+                && round.stream()
+                        .allMatch(
+                                it ->
+                                        it.isDelivered()
+                                                && !(it.event().hasKey()
+                                                        && it.event().mayHaveFollowers()));
     }
 
     /** Takes the short way as far as it leads; returns whether events may be left. */
