@@ -2,7 +2,6 @@ package io.doudou.app;
 
 import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
-import io.doudou.call.once.OnceStore;
 import io.doudou.http.OnceCall;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -25,7 +24,11 @@ record OnceMethods(Resources resources) implements Feature {
 
     @Override
     public void start(ServerPlan plan) {
-        resources.onceStore().ifPresent(OnceStore::requireKnownHandlers);
+        // A program without resources loads no class for this.
+        var store = resources.onceStore();
+        if (store.isPresent()) {
+            store.get().requireKnownHandlers();
+        }
     }
 
     private static boolean hasAny(Routes routes) {

@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import io.doudou.data.Column.Trait;
+import io.doudou.data.engine.FailureCodes;
 
 import org.jooq.Condition;
 import org.jooq.Field;
@@ -27,6 +28,9 @@ final class TreeRows<R, K> {
      */
     private static final Transaction ON_MYSQL =
             Transaction.PLAIN.isolated(Transaction.Isolation.READ_COMMITTED).attempts(3);
+
+    /** A server with {@code binlog_format=STATEMENT} refuses writes at read committed. */
+    private static final int LOGS_STATEMENTS = 1665;
 
     private final Dao<R, K> dao;
     private final Statements statements;
@@ -203,8 +207,24 @@ final class TreeRows<R, K> {
     private <T extends @Nullable Object> T atomically(Supplier<T> work) {
         var transactions = statements.transactions();
         return statements.dialect().isMySql() && transactions.current() == null
-                ? transactions.call(ON_MYSQL, work::get)
+                ? onMySql(work)
                 : statements.atomically(work::get);
+    }
+
+    private <T extends @Nullable Object> T onMySql(Supplier<T> work) {
+        var transactions = statements.transactions();
+        try {
+            return transactions.call(ON_MYSQL, work::get);
+        } catch (RuntimeException failure) {
+            if (FailureCodes.causes(failure).noneMatch(TreeRows::refusesLevel)) {
+                throw failure;
+            }
+            return transactions.call(Transaction.PLAIN.attempts(3), work::get);
+        }
+    }
+
+    private static boolean refusesLevel(Throwable cause) {
+        return cause instanceof SQLException sql && sql.getErrorCode() == LOGS_STATEMENTS;
     }
 
     private R reloaded(TreeNode written) {

@@ -61,6 +61,9 @@ public final class Resources {
     /** The resource that stores the keys of calls and events that take effect once. */
     @SuppressWarnings("exports") // Only the application reads this module.
     public Optional<OnceStore> onceStore() {
+        if (list.isEmpty()) {
+            return Optional.empty(); // Without loading its class.
+        }
         return list.stream()
                 .filter(OnceStore.class::isInstance)
                 .map(OnceStore.class::cast)

@@ -108,7 +108,7 @@ record OutboxSql(Database database) {
                 connection -> {
                     try (var statement =
                             connection.prepareStatement(
-                                    "savepoint doudou_event; "
+                                    "savepoint doudou_event;"
                                             + quoted(sql)
                                             + "; release doudou_event")) {
                         return Jdbc.bound(statement, parameters).execute();

@@ -68,6 +68,27 @@ class InnoDbWritersTest {
     }
 
     @Test
+    void earlierDefaultsStillWriteWhereTheBinaryLogHoldsStatements() {
+        var level = dialect == Dialect.MYSQL ? "transaction_isolation" : "tx_isolation";
+        // The shared servers keep no binary log, so a trigger raises the error of one that does.
+        var refusal =
+                """
+                create trigger refusal before insert on basket for each row
+                if @@%s = 'READ-COMMITTED' then
+                    signal sqlstate 'HY000' set mysql_errno = 1665;
+                end if
+                """;
+        var url = Databases.create(dialect);
+        try (var database = withTables(Databases.withDefaults("0.4.0", url))) {
+            database.jooq().execute(refusal.formatted(level));
+            var baskets = BasketDao.of(database);
+            var basket = baskets.insert(new Basket(0, "a", TEA));
+
+            assertThat(baskets.selectAll()).containsExactly(basket);
+        }
+    }
+
+    @Test
     void codeThatMayNeedAGapLockIsReportedUnlessItChoosesItsLevel() {
         try (var database = withTables(Database.at(Databases.create(dialect)));
                 var log = new LogLines("io.doudou.data")) {
