@@ -113,6 +113,10 @@ record QueryColumn(int index, Field<?> field, String name) {
         if (field instanceof QOM.FieldAlias) {
             return false;
         }
+        if (field.getDataType().isMultiset() && !(field instanceof TableField)) {
+            // Its text is a whole query, which takes long to render.
+            return true;
+        }
         // Plain SQL such as field("total") is its own name.
         boolean hasName = field instanceof TableField || field.toString().equals(name);
         return !hasName || !IDENTIFIER.matcher(name).matches();

@@ -14,6 +14,9 @@ final class StatementSpans implements StatementListener {
     /** Programs repeat few statements, and reading one costs more than recording it. */
     private static final int DESCRIPTIONS_MAX = 128;
 
+    /** Long enough for the outbox's scripts, and for queries with nested rows. */
+    private static final int KEPT_CHARS_MAX = 8000;
+
     private final Dialect dialect;
     private final SpanRecorder recorder;
     private final Map<String, Description> descriptions = new ConcurrentHashMap<>();
@@ -52,7 +55,7 @@ final class StatementSpans implements StatementListener {
     }
 
     private Description description(String sql) {
-        if (sql.length() > SQL_CHARS_MAX) {
+        if (sql.length() > KEPT_CHARS_MAX) {
             return describe(sql);
         }
         var known = descriptions.get(sql);

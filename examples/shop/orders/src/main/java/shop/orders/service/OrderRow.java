@@ -1,6 +1,5 @@
 package shop.orders.service;
 
-import io.doudou.service.Buildable;
 
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
@@ -14,7 +13,6 @@ import java.math.BigDecimal;
 import java.util.List;
 
 /** An order as the database has it. Its lines are rows of the table t_order_lines. */
-@Buildable
 @Table(name = "t_order")
 public record OrderRow(
         @Id @GeneratedValue long id,

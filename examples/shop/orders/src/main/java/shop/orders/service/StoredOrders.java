@@ -50,7 +50,7 @@ final class StoredOrders implements Orders, PaymentEvents {
         var total = lines.stream().map(Line::amount).reduce(BigDecimal.ZERO, BigDecimal::add);
         var order = orders.insert(new OrderRow(0, customer, lines, total, State.PLACED));
         events.placed(new OrderPlaced(order.id(), customer, total));
-        return getOrder(order.id());
+        return new Order(order.id(), order.lines(), order.total(), order.state());
     }
 
     private Line priced(Basket.Item item) {
@@ -74,8 +74,10 @@ final class StoredOrders implements Orders, PaymentEvents {
 
     @Override
     public void decided(Payment payment) {
-        var order = orders.get(payment.orderId()).orElseThrow();
         var state = payment.approved() ? State.PAID : State.DECLINED;
-        orders.update(new OrderRowBuilder(order).state(state).build());
+        orders.updating()
+                .set(ORDER_ROW.STATE, state)
+                .where(ORDER_ROW.ID.eq(payment.orderId()))
+                .execute();
     }
 }

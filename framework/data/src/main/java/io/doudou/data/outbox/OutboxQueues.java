@@ -40,6 +40,9 @@ final class OutboxQueues implements AutoCloseable {
     /** How many times longer than the last count the pause before the next one is, at least. */
     private static final int PAUSE_PER_COUNT = 10;
 
+    /** A count also seems long when the process was suspended, or the clock was set. */
+    private static final Duration PAUSE_MAX = Duration.ofMinutes(5);
+
     private final OutboxSql sql;
     private final QueueTable table;
     private final DirectDelivery direct;
@@ -157,7 +160,8 @@ final class OutboxQueues implements AutoCloseable {
         used(rows);
         var counts = QueueCounts.read(sql);
         var end = ticker.now();
-        countFrom = end.plus(Duration.between(start, end).multipliedBy(PAUSE_PER_COUNT));
+        var pause = Duration.between(start, end).multipliedBy(PAUSE_PER_COUNT);
+        countFrom = end.plus(pause.compareTo(PAUSE_MAX) < 0 ? pause : PAUSE_MAX);
         countBy = end.plus(POLL_INTERVAL);
         open.forEach(
                 (name, queue) ->

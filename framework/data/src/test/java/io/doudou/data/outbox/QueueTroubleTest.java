@@ -163,13 +163,18 @@ class QueueTroubleTest {
                                 "orders", this::handle, SubscriptionOptions.defaults());
                 var _ = program.broker.subscribe("orders", this::handle, BILLING)) {
             program.publish("a1");
-            eventually(() -> handled.size() == 2);
+            eventually(() -> handled.size() == 2 && program.count("doudou_outbox_delivery") == 0);
         }
+        // The metric is a snapshot, which may still count the first event.
+        eventually(() -> program.metric("waiting") == 0);
         program.publish("a2");
         var billing = program.queue("billing");
-        eventually(() -> program.metric("waiting") == 2);
+        eventually(
+                () ->
+                        program.count("doudou_outbox_delivery") == 2
+                                && program.metric("waiting") == 2);
         program.clock.skip(Duration.ofDays(13));
-        eventually(() -> program.queue("").status().failure().isPresent());
+        program.skipUntil(STEP, () -> program.queue("").status().failure().isPresent());
         assertThat(program.queue("").backlog()).isOne();
         program.clock.skip(Duration.ofDays(1));
         program.skipUntil(

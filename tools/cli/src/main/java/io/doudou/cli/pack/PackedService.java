@@ -25,13 +25,18 @@ public record PackedService(
     private static final String CACHE = "cache/libraries.aot";
     private static final String JAVA = "runtime/bin/java";
 
-    /** The last two move the JVM's warnings to standard error, out of the service's output. */
+    /**
+     * Trimming returns the memory that the JIT compiler has freed, which glibc would keep. The rest
+     * move the JVM's warnings to standard error, without the one that a system cannot trim.
+     */
     static final List<String> FLAGS =
             List.of(
                     "-XX:MaxRAMPercentage=75",
                     "-XX:+ExitOnOutOfMemoryError",
+                    "-XX:TrimNativeHeapInterval=30000",
                     "-Xlog:all=off:stdout",
-                    "-Xlog:all=warning:stderr");
+                    "-Xlog:all=warning:stderr",
+                    "-Xlog:trimnative=off:stderr");
 
     /** The folder of the Java runtime, if the service has one of its own. */
     public Path runtime() {
