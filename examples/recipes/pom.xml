@@ -49,6 +49,13 @@
       <artifactId>caffeine</artifactId>
     </dependency>
     <!-- endregion -->
+    <!-- region: csv -->
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-csv</artifactId>
+      <version>1.14.1</version>
+    </dependency>
+    <!-- endregion -->
     <dependency>
       <groupId>io.doudou</groupId>
       <artifactId>doudou-testkit</artifactId>

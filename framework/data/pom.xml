@@ -169,6 +169,16 @@
       <artifactId>doudou-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-http</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.eclipse.jdt</groupId>
+      <artifactId>ecj</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * CPU time, wall-clock time and allocated bytes as medians of all rounds, and the p99 latency.
  *
  * <pre>{@code
- * dev/bench data [ROUNDS] [--only h2,postgres,insert,batch,get,select,page,service,outbox,once,orders] [--alone] [--record]
+ * dev/bench data [ROUNDS] [--only h2,postgres,insert,batch,get,select,page,service,outbox,once,orders,wrapped] [--alone] [--record]
  * }</pre>
  *
  * <p>{@code --alone} leaves out jOOQ and Hibernate.
@@ -40,7 +40,7 @@ public final class DataBench {
     private static final List<String> SCENARIOS =
             List.of(
                     "insert", "batch", "get", "select", "page", "service", "outbox", "once",
-                    "orders");
+                    "orders", "wrapped");
     private static final List<String> WRITING = List.of("insert", "batch");
 
     private final int rounds;
@@ -136,6 +136,9 @@ public final class DataBench {
             if (isWanted("service", SCENARIOS)) {
                 service(system, database, jdbc);
             }
+            if (isWanted("wrapped", SCENARIOS)) {
+                wrapped(system, database, jdbc);
+            }
             if (isWanted("outbox", SCENARIOS)) {
                 outbox(system, database);
             }
@@ -156,6 +159,19 @@ public final class DataBench {
         var cost = new ServiceCost(ItemDao.of(database), jdbc, firstId).measure(rounds);
         System.out.printf("data.%s.service.us=%.2f%n", system, cost[1]);
         printResult("data.%s.service.ratio=%.2f".formatted(system, cost[1] / cost[0]));
+    }
+
+    private void wrapped(String system, Database database, JdbcAccess jdbc) throws Exception {
+        if (firstId == 0) {
+            fill(jdbc);
+        }
+        new WrappedKeyCost(database, firstId, rounds)
+                .measure()
+                .forEach(
+                        (scenario, ratio) ->
+                                printResult(
+                                        "data.%s.wrapped.%s=%.2f"
+                                                .formatted(system, scenario, ratio)));
     }
 
     /** The two rates are alike if the time is linear. */

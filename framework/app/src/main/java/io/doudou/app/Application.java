@@ -398,6 +398,7 @@ public final class Application implements AutoCloseable, ServiceClients {
         checkNotStarted();
         resource.checks().forEach(this::check);
         adapt(resource);
+        resource.useClock(clock());
         resources.all().add(resource);
         observers.tracing().flatMap(Tracing::resources).ifPresent(resource::recordSpans);
         return resource;

@@ -243,6 +243,11 @@ sealed class JsonCursor permits FormCursor {
         }
     }
 
+    /** Whether the last value was read without a problem. */
+    final boolean isValueSound() {
+        return problems.count() == problemsBeforeValue;
+    }
+
     /** See {@link JsonReader#validate}. */
     final <T> void validate(@Nullable T value, Function<T, List<Problem>> validator) {
         if (value != null

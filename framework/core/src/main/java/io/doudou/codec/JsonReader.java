@@ -201,7 +201,10 @@ public abstract class JsonReader {
         try {
             byName.forEach((name, each) -> map.put(keys.parse(name), each));
         } catch (IllegalArgumentException wrong) {
-            problem("has a key that is not " + keys.rule());
+            problem(
+                    wrong instanceof ValueTypes.Refusal refusal
+                            ? "has a key that " + refusal.detail()
+                            : "has a key that is not " + keys.rule());
             return map;
         }
         if (map.size() < byName.size()) {
@@ -283,6 +286,11 @@ public abstract class JsonReader {
         if (value != null) {
             validator.apply(value).forEach(each -> check(false, each.detail()));
         }
+    }
+
+    /** As {@link #problem}, unless the value could not be read, and has one already. */
+    void refused(String detail) {
+        problem(detail);
     }
 
     /** Records a problem with the value just read, under its path. */

@@ -321,4 +321,11 @@ final class JsonTextReader extends JsonReader {
     public void problem(String detail) {
         cursor.problem(detail);
     }
+
+    @Override
+    void refused(String detail) {
+        if (cursor.isValueSound()) {
+            cursor.problem(detail);
+        }
+    }
 }

@@ -184,6 +184,11 @@ public final class Scalar<T> {
         return new Scalar<>(rule, new Text.OfFunctions<>(parse, format));
     }
 
+    /** Returns a scalar for a type that stands for these values. */
+    public <W> Scalar<W> wrapped(Function<T, W> wrap, Function<W, T> unwrap) {
+        return new Scalar<>(rule, new Text.OfWrapped<>(this, wrap, unwrap));
+    }
+
     /** Returns a scalar for lists of these values, joined by a separator. */
     public Scalar<List<T>> separatedBy(String separator) {
         return new Scalar<>(
@@ -210,6 +215,7 @@ public final class Scalar<T> {
             case Text.OfPlain plain -> plain.type() == Plain.STRING || plain.type() == Plain.BYTES;
             case Text.OfEnum<?> _, Text.OfNamedEnum<?> _, Text.OfOpenEnum<?> _ -> false;
             case Text.OfNumberedEnum<?> _ -> false;
+            case Text.OfWrapped<?, T> wrapped -> wrapped.inner().takesEmptyText();
             case Text.OfFunctions<T> _, Text.OfList<?> _ -> true;
         };
     }
@@ -222,6 +228,8 @@ public final class Scalar<T> {
     public T parse(String text) {
         try {
             return this.text.parse(text);
+        } catch (ValueTypes.Refusal refusal) {
+            throw refusal;
         } catch (RuntimeException failure) {
             throw new IllegalArgumentException("must be " + rule, failure);
         }
@@ -241,7 +249,11 @@ public final class Scalar<T> {
 
     /** The built-in type; {@code STRING} for enums and custom types. */
     Plain plain() {
-        return text instanceof Text.OfPlain plain ? plain.type() : Plain.STRING;
+        return switch (text) {
+            case Text.OfPlain plain -> plain.type();
+            case Text.OfWrapped<?, T> wrapped -> wrapped.inner().plain();
+            default -> Plain.STRING;
+        };
     }
 
     boolean isClosedEnum() {
@@ -272,7 +284,7 @@ public final class Scalar<T> {
 
     /** Whether JSON writes the values as they are, without quotes: numbers, true and false. */
     boolean isLiteral() {
-        return text instanceof Text.OfPlain plain && plain.type().isLiteral();
+        return plain().isLiteral();
     }
 
     /** The text that {@link #parse} turns back into an equal value. */

@@ -191,6 +191,21 @@ sealed interface Text<T> {
         }
     }
 
+    /** For a type that stands for the values of another scalar. */
+    record OfWrapped<V, T>(Scalar<V> inner, Function<V, T> wrap, Function<T, V> unwrap)
+            implements Text<T> {
+
+        @Override
+        public T parse(String text) {
+            return ValueTypes.wrapped(inner.parse(text), wrap);
+        }
+
+        @Override
+        public String format(T value) {
+            return inner.format(unwrap.apply(value));
+        }
+    }
+
     /** For a custom type. */
     record OfFunctions<T>(Function<String, T> parser, Function<T, String> formatter)
             implements Text<T> {

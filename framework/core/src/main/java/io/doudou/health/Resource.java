@@ -6,6 +6,7 @@ import io.doudou.figure.Figure;
 import io.doudou.figure.Metric;
 import io.doudou.task.WorkerStatus;
 
+import java.time.InstantSource;
 import java.util.List;
 
 /**
@@ -45,6 +46,12 @@ public interface Resource extends AutoCloseable {
      * from {@code use}. Does nothing by default.
      */
     default void recordSpans(SpanRecorder recorder) {}
+
+    /**
+     * Makes the resource take the time of day from this clock. An application calls this from
+     * {@code use}, with its own. Does nothing by default.
+     */
+    default void useClock(InstantSource clock) {}
 
     /**
      * Sends buffered data. An application calls this after the last request, while its broker and

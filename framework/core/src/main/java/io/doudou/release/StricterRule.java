@@ -200,7 +200,11 @@ public enum StricterRule {
     ONCE_CHAINS(
             "0.5.0",
             "no error, but other keys: with @Once or once(), the keys of calls and the ids of"
-                    + " events are the same in each attempt");
+                    + " events are the same in each attempt"),
+    ENUMERATED_VALUES(
+            "0.5.0",
+            "no error, but other values: a column stores the @EnumeratedValue of a constant, not"
+                    + " its name; update its rows first");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

@@ -5,6 +5,7 @@ import io.doudou.api.Api;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
@@ -60,6 +61,22 @@ public record Download(String fileName, String contentType, OptionalLong size, I
     }
 
     /**
+     * Creates a download that is sent while it is written, so any size needs little memory.
+     *
+     * <pre>{@code
+     * return Download.of("orders.csv", "text/csv", out -> out.write(header));
+     * }</pre>
+     *
+     * <p>The writer runs on a thread of its own, after the method has returned. It has the method's
+     * caller, but not its deadline or transaction. If it throws, the response is cut off, which the
+     * receiver sees. If the receiver leaves, the thread is interrupted and writing throws.
+     */
+    public static Download of(String fileName, String contentType, Writer writer) {
+        return new Download(
+                fileName, contentType, OptionalLong.empty(), new WrittenInputStream(writer));
+    }
+
+    /**
      * Returns a copy with an {@code ETag}, without which browsers do not resume a download. The
      * copy takes over the stream.
      *
@@ -83,5 +100,14 @@ public record Download(String fileName, String contentType, OptionalLong size, I
     @Override
     public void close() throws IOException {
         stream.close();
+    }
+
+    /** Writes the content of a download. */
+    @Api
+    @FunctionalInterface
+    public interface Writer {
+
+        /** Writes all bytes. It need not close the stream, but must flush its own buffers. */
+        void writeTo(OutputStream out) throws Exception;
     }
 }

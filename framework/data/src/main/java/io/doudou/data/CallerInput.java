@@ -36,7 +36,7 @@ record CallerInput(RecordTable<?> table, List<Column<?>> columns, Dialect dialec
             return DSL.noCondition();
         }
         return columns.stream()
-                .filter(column -> column.type() == ColumnTypes.STRING)
+                .filter(column -> column.type().plain() == ColumnTypes.STRING)
                 .map(column -> contains(field(column).coerce(String.class), text))
                 .reduce(Condition::or)
                 .orElse(DSL.falseCondition());

@@ -29,6 +29,19 @@ public abstract class Cells {
         set(column, (Long) value);
     }
 
+    /**
+     * Returns the value of a component that is never null, although its column is null while the
+     * embedded record around it is absent.
+     *
+     * @throws ValueRefused if it is null
+     */
+    public static <T> T required(Column<T> column, @Nullable T value) {
+        if (value == null) {
+            throw new ValueRefused(column.name(), "must not be null while its record is present");
+        }
+        return value;
+    }
+
     /** Takes the values of a record; only for cells that pass nothing to the driver. */
     final <R> void gather(RowWriter<R> writer, R row) {
         try {

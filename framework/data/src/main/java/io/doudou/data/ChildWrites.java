@@ -141,6 +141,7 @@ final class ChildWrites {
             changed.forEach(child -> child.take(dao.update(child).orElseThrow(rows::skipped)));
             return;
         }
+        changed.forEach(child -> child.take(dao.updates().fills().forUpdate(child)));
         var update = table.update();
         requireWritten(batch(update, changed, (child, _, cells) -> dao.write(child, cells)));
     }

@@ -11,6 +11,7 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.util.EnumSet;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -37,13 +38,16 @@ public final class Column<T> {
     private final Size size;
     private final boolean isNullable;
     private final @Nullable Consumer<T> constraints;
+    private final String sequence;
 
     private Column(
             String name,
             ColumnType<T> type,
             Set<Trait> traits,
             Size size,
-            @Nullable Consumer<T> constraints) {
+            @Nullable Consumer<T> constraints,
+            String sequence) {
+        this.sequence = sequence;
         this.constraints = constraints;
         this.name = name;
         this.type = type;
@@ -54,7 +58,7 @@ public final class Column<T> {
 
     /** A column that is never null, is set by inserts and updates, and takes values of any size. */
     public static <T> Column<T> of(String name, ColumnType<T> type) {
-        return new Column<>(name, type, Set.of(), Size.ANY, null);
+        return new Column<>(name, type, Set.of(), Size.ANY, null, "");
     }
 
     /** Returns a copy that is the primary key, or a part of it. */
@@ -65,6 +69,26 @@ public final class Column<T> {
     /** Returns a copy whose value the database generates if a new row has zero or null. */
     public Column<T> generated() {
         return with(Trait.GENERATED);
+    }
+
+    /** Returns a copy whose generated values come from this sequence, on databases that use one. */
+    public Column<T> sequence(String sequenceName) {
+        return new Column<>(name, type, traits, size, constraints, sequenceName);
+    }
+
+    /** Returns a copy that gets a random UUID if a new row has none. */
+    public Column<T> random() {
+        return with(Trait.RANDOM);
+    }
+
+    /** Returns a copy that gets the time of the insert. */
+    public Column<T> createdAt() {
+        return with(Trait.CREATED_AT).with(Trait.NOT_UPDATED);
+    }
+
+    /** Returns a copy that gets the time of each insert and update. */
+    public Column<T> changedAt() {
+        return with(Trait.CHANGED_AT);
     }
 
     /** Returns a copy that is the row's version counter for optimistic locking. */
@@ -98,12 +122,13 @@ public final class Column<T> {
 
     /** Returns a copy with a maximum length: characters for text, bytes for {@code byte[]}. */
     public Column<T> length(int max) {
-        return new Column<>(name, type, traits, new Size(max, 0, 0), constraints);
+        return new Column<>(name, type, traits, new Size(max, 0, 0), constraints, sequence);
     }
 
     /** Returns a copy with a precision and scale: {@code digits(12, 2)} holds 9999999999.99. */
     public Column<T> digits(int precision, int scale) {
-        return new Column<>(name, type, traits, new Size(0, precision, scale), constraints);
+        return new Column<>(
+                name, type, traits, new Size(0, precision, scale), constraints, sequence);
     }
 
     /**
@@ -119,13 +144,18 @@ public final class Column<T> {
                     }
                 };
         return new Column<>(
-                name, type, traits, size, constraints == null ? check : constraints.andThen(check));
+                name,
+                type,
+                traits,
+                size,
+                constraints == null ? check : constraints.andThen(check),
+                sequence);
     }
 
     private Column<T> with(Trait trait) {
         var more = EnumSet.of(trait);
         more.addAll(traits);
-        return new Column<>(name, type, more, size, constraints);
+        return new Column<>(name, type, more, size, constraints, sequence);
     }
 
     public String name() {
@@ -142,7 +172,30 @@ public final class Column<T> {
 
     /** Whether an update may set it to the value of a record. */
     boolean isUpdatable() {
-        return !is(Trait.KEY) && !is(Trait.VERSION) && !is(Trait.NOT_UPDATED);
+        return !is(Trait.KEY)
+                && !is(Trait.VERSION)
+                && !is(Trait.NOT_UPDATED)
+                && !is(Trait.CHANGED_AT);
+    }
+
+    /** Whether a DAO sets it to a time, whatever the record has. */
+    boolean isStamp() {
+        return is(Trait.CREATED_AT) || is(Trait.CHANGED_AT);
+    }
+
+    /** The name of the sequence that inserts take its values from, where that applies. */
+    Optional<String> sequence(Dialect dialect) {
+        return Optional.of(sequence)
+                .filter(
+                        it ->
+                                !it.isEmpty()
+                                        && (dialect == Dialect.POSTGRES || dialect == Dialect.H2));
+    }
+
+    /** The plain value that one of this column stands for: see {@link WrappedType}. */
+    @SuppressWarnings("unchecked") // The value is one of this column.
+    @Nullable Object plain(@Nullable Object value) {
+        return value == null ? null : type.plain((T) value);
     }
 
     /** Whether it may hold more characters than these. */
@@ -170,7 +223,7 @@ public final class Column<T> {
             constraints.accept(value);
         }
         if (size != Size.ANY) {
-            checkSize(value);
+            checkSize(type.plain(value));
         }
     }
 
@@ -180,7 +233,7 @@ public final class Column<T> {
     }
 
     /** Called for every stored value; a {@code switch} over types would be slower. */
-    private void checkSize(T value) {
+    private void checkSize(@Nullable Object value) {
         if (value instanceof String text) {
             if (text.length() > size.length()) {
                 checkLength(text);
@@ -221,7 +274,7 @@ public final class Column<T> {
 
     /** The value that a read returns after this one was written; the same object if it is equal. */
     T stored(T value, Dialect dialect) {
-        return value instanceof BigDecimal ? scaled(value) : type.stored(value, dialect);
+        return size.precision() > 0 ? scaled(value) : type.stored(value, dialect);
     }
 
     /**
@@ -229,25 +282,26 @@ public final class Column<T> {
      * scale: a number with more digits keeps them, so that an update refuses it. Only the error of
      * floating-point arithmetic, beyond the fifteenth digit, is rounded away.
      */
-    @SuppressWarnings("unchecked") // A decimal stays one.
+    @SuppressWarnings("ReferenceEquality") // An equal value is the same object.
     T scaled(T value) {
-        if (!(value instanceof BigDecimal number) || size.precision() == 0) {
+        if (size.precision() == 0 || !(type.plain(value) instanceof BigDecimal number)) {
             return value;
         }
         var meant =
                 number.scale() > size.scale()
                         ? number.round(new MathContext(SQLITE_DIGITS)).stripTrailingZeros()
                         : number;
-        return meant.scale() > size.scale() ? value : (T) meant.setScale(size.scale());
+        var scaled = meant.scale() > size.scale() ? number : meant.setScale(size.scale());
+        return scaled == number ? value : type.ofPlain(scaled);
     }
 
     /** SQLite stores decimals as floating-point numbers and would round them silently. */
     void checkRounding(T value) {
         var number =
-                switch (value) {
+                switch (type.plain(value)) {
                     case BigDecimal decimal -> decimal.stripTrailingZeros();
                     case BigInteger whole -> new BigDecimal(whole).stripTrailingZeros();
-                    default -> BigDecimal.ZERO;
+                    case null, default -> BigDecimal.ZERO;
                 };
         if (number.precision() > SQLITE_DIGITS) {
             throw new ValueRefused(
@@ -292,7 +346,10 @@ public final class Column<T> {
         NOT_INSERTED,
         NOT_UPDATED,
         READ_BACK,
-        UNIQUE
+        UNIQUE,
+        RANDOM,
+        CREATED_AT,
+        CHANGED_AT
     }
 
     /** Limits; 0: none. */

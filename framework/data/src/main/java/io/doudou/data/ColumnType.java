@@ -54,6 +54,24 @@ public abstract class ColumnType<T> {
         return value.toString();
     }
 
+    /**
+     * The type of the values that this one stands for; itself unless it is a {@link WrappedType}.
+     */
+    ColumnType<?> plain() {
+        return this;
+    }
+
+    /** The value as one of {@link #plain()}; null if a converter stores it as {@code NULL}. */
+    @Nullable Object plain(T value) {
+        return value;
+    }
+
+    /** The inverse of {@link #plain(Object)}. */
+    @SuppressWarnings("unchecked") // The plain type is this one.
+    T ofPlain(Object value) {
+        return (T) value;
+    }
+
     /** The jOOQ type for conditions. Called lazily, because jOOQ loads slowly. */
     abstract DataType<T> jooq();
 

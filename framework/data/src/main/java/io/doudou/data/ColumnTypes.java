@@ -20,7 +20,12 @@ import java.time.LocalDateTime;
 import java.time.LocalTime;
 import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
+import java.util.Collections;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 
 /** The column type of each Java type that a component of a record may have. */
 @Internal
@@ -141,6 +146,48 @@ public final class ColumnTypes {
     /** A value that is stored as JSON: a record, a list, a map. */
     public static <T> ColumnType<T> json(Class<? super T> type, JsonCodec<T> codec) {
         return new JsonType<>(type, codec);
+    }
+
+    /** A type that stands for the values of another one. */
+    public static <V, T> ColumnType<T> wrapped(
+            Class<? super T> type,
+            ColumnType<V> inner,
+            Function<V, T> wrap,
+            Function<T, @Nullable V> unwrap) {
+        @SuppressWarnings("unchecked") // The class of a generic type is that of its raw type.
+        var exact = (Class<T>) type;
+        return new WrappedType<>(exact, inner, wrap, unwrap);
+    }
+
+    /** The constants of an enum, stored by position. */
+    public static <E extends Enum<E>> ColumnType<E> ofOrdinals(Class<E> type) {
+        return EnumValues.ofOrdinals(type);
+    }
+
+    /**
+     * The constants of an enum, stored as the values of its field with {@code @EnumeratedValue}.
+     */
+    public static <E extends Enum<E>> ColumnType<E> ofEnumField(
+            Class<E> type, ColumnType<?> values, String field) {
+        return EnumValues.ofField(type, values, field);
+    }
+
+    /** A list that is an array on PostgreSQL, and elsewhere JSON. */
+    public static <E> ColumnType<List<E>> list(
+            JsonCodec<List<E>> codec, ColumnType<E> elements, boolean hasNulls) {
+        return new ArrayType<>(
+                List.class, codec, elements, hasNulls, Collections::unmodifiableList);
+    }
+
+    /** The same for a set. */
+    public static <E> ColumnType<Set<E>> set(
+            JsonCodec<Set<E>> codec, ColumnType<E> elements, boolean hasNulls) {
+        return new ArrayType<>(
+                Set.class,
+                codec,
+                elements,
+                hasNulls,
+                values -> Collections.unmodifiableSet(new LinkedHashSet<>(values)));
     }
 
     private static char character(String text) throws UnreadableValue {

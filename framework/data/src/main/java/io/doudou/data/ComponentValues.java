@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -77,11 +78,25 @@ final class ComponentValues {
         if (value instanceof Collection<?> elements && isCollection(target)) {
             return ofElements(elements, type);
         }
+        if (value instanceof Object[] elements && isCollection(target)) {
+            return ofElements(Arrays.asList(elements), type);
+        }
         var exact = ExactConversions.of(value, target);
-        if (exact == null) {
+        return exact == null ? throughValueType(value, target) : exact;
+    }
+
+    /** A value type and its component stand for each other, but two value types do not. */
+    private @Nullable Object throughValueType(Object value, Class<?> target) {
+        boolean isWrapped = PlainValues.isValueType(value.getClass());
+        if (isWrapped == PlainValues.isValueType(target)) {
             throw unfit(value, target);
         }
-        return exact;
+        if (isWrapped) {
+            return converted(PlainValues.component(value), target);
+        }
+        var shape = matcher.shape(target);
+        return shape.create(
+                new @Nullable Object[] {converted(value, shape.components().getFirst().type())});
     }
 
     private @Nullable Object absent(Class<?> target) {
@@ -95,7 +110,10 @@ final class ComponentValues {
 
     private @Nullable Object ofRow(Record row, Type type) {
         var target = RecordShape.raw(type);
-        if (row.size() == 1 && (!target.isRecord() || target.isInstance(row.get(0)))) {
+        if (row.size() == 1
+                && (!target.isRecord()
+                        || PlainValues.isValueType(target)
+                        || target.isInstance(row.get(0)))) {
             return converted(row.get(0), type);
         }
         if (!target.isRecord()) {

@@ -51,6 +51,11 @@ final class ConvertedType<S, T> extends ColumnType<T> {
     }
 
     @Override
+    String literal(T value, Dialect dialect) {
+        return stored.literal(write.apply(value), dialect);
+    }
+
+    @Override
     DataType<T> jooq() {
         var base = stored.jooq();
         return base.asConvertedDataType(

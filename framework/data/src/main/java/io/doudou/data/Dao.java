@@ -312,7 +312,8 @@ public abstract class Dao<R, K> {
         int index = index(column);
         return new RowGroups<V, R>(
                         some -> select(column.in(some), order),
-                        row -> ValueCells.of(this, row).get(index))
+                        row -> ValueCells.of(this, row).get(index),
+                        sql.columns().get(index))
                 .of(values);
     }
 

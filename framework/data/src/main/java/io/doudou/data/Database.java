@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -312,6 +313,12 @@ public final class Database implements Resource {
     @Override
     public void recordSpans(SpanRecorder recorder) {
         connections.recordSpans(recorder);
+    }
+
+    /** Fills the columns with {@link CreatedAt} and {@link ChangedAt} from this clock. */
+    @Override
+    public void useClock(InstantSource clock) {
+        statements().useClock(clock);
     }
 
     /**

@@ -56,7 +56,7 @@ final class InexactColumns implements ExecuteListener {
     /** SQLite would store the fraction, which no DAO can read; other databases round it. */
     private void checkAssignment(Object target, Object value) {
         if (target instanceof Field<?> column
-                && WHOLE.contains(column.getType())
+                && WHOLE.contains(PlainValues.type(column))
                 && value instanceof Field<?> calculation
                 && hasFraction(calculation)) {
             report.accept(
@@ -75,7 +75,7 @@ final class InexactColumns implements ExecuteListener {
             report.accept(
                     "in a multiset on MariaDB and MySQL, jOOQ would shift the column %s by the JVM's time zone: run the JVM with -Duser.timezone=UTC, or collect a join with Groups.by"
                             .formatted(field.getName()));
-        } else if (WHOLE.contains(field.getType()) && hasFraction(field)) {
+        } else if (WHOLE.contains(PlainValues.type(field)) && hasFraction(field)) {
             report.accept(
                     "the column %s would lose its fraction, because jOOQ gives a calculation the type of its first operand: begin with the decimal, as in PRICE.mul(UNITS), or use cast(...)"
                             .formatted(field.getName()));
@@ -84,12 +84,12 @@ final class InexactColumns implements ExecuteListener {
 
     private boolean isShifted(Field<?> field) {
         return dialect.isMySql()
-                && INSTANTS.contains(field.getType())
+                && INSTANTS.contains(PlainValues.type(field))
                 && !ZoneId.systemDefault().normalized().equals(ZoneOffset.UTC);
     }
 
     private static boolean hasFraction(Field<?> field) {
-        return FRACTIONAL.contains(field.getType())
+        return FRACTIONAL.contains(PlainValues.type(field))
                 || operands(field).anyMatch(InexactColumns::hasFraction);
     }
 

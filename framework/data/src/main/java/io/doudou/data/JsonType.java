@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** Stores records, lists and maps as JSON: in the database's JSON type, or else as text. */
-final class JsonType<T> extends ColumnType<T> {
+sealed class JsonType<T> extends ColumnType<T> permits ArrayType {
 
     /** Writes a document that is JSON already. */
     static final JsonType<String> VERBATIM =
@@ -84,6 +84,7 @@ final class JsonType<T> extends ColumnType<T> {
     /** Whether updates of this column are merged with the stored document. */
     static boolean isMerged(Column<?> column) {
         return column.type() instanceof JsonType
+                && !(column.type() instanceof ArrayType)
                 && !column.is(Trait.KEY)
                 && !column.is(Trait.NOT_UPDATED);
     }

@@ -4,13 +4,14 @@ import io.doudou.data.sql.Jdbc;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Optional;
 
 /**
  * The sequence behind a generated key. PostgreSQL and H2 do not advance it when a row brings its
  * own key, and would later generate that key again; the other databases do.
  *
- * <p>A sequence is left alone if the database user may not change it, if it does not count by one,
- * or if it does not belong to the column.
+ * <p>A sequence is left alone if the database user may not change it. Unless the record names it,
+ * it must also count by one, and belong to the column.
  */
 record KeySequence(Statements statements, TableSql sql, Column<?> column) {
 
@@ -41,11 +42,11 @@ record KeySequence(Statements statements, TableSql sql, Column<?> column) {
         return """
         do $sequence$
         declare
-          counter regclass := pg_get_serial_sequence(%s, %s);
+          counter regclass := %s;
           given bigint := %s;
         begin
           if exists (select from pg_sequence
-                     where seqrelid = counter and seqincrement = 1 and seqmax > given)
+                     where seqrelid = counter and seqincrement between 1 and %s and seqmax > given)
               and has_sequence_privilege(counter, 'update')
               and has_sequence_privilege(counter, 'select, usage') then
             if coalesce(pg_sequence_last_value(counter), 0) < given then
@@ -59,17 +60,40 @@ record KeySequence(Statements statements, TableSql sql, Column<?> column) {
         exception when sqlstate 'DD001' then null;
         end $sequence$\
         """
-                .formatted(literal(sql.table()), literal(column.name()), key);
+                .formatted(
+                        named().map(KeySequence::literal)
+                                .orElse(
+                                        "pg_get_serial_sequence(%s, %s)"
+                                                .formatted(
+                                                        literal(sql.table()),
+                                                        literal(column.name()))),
+                        key,
+                        named().isPresent() ? Integer.MAX_VALUE : 1);
+    }
+
+    /** The sequence that the record names, in SQL. */
+    private Optional<String> named() {
+        var dialect = statements.dialect();
+        return column.sequence(dialect).map(name -> TableSql.quoted(dialect, name));
     }
 
     /** Unlike other DDL, a restart does not commit. All DAOs of a table share the column object. */
     private void passInH2(long key) {
         synchronized (column) {
-            if (statements.direct(connection -> isBehindInH2(connection, key))) {
+            if (named().isPresent()) {
+                passNamedInH2(named().get(), key);
+            } else if (statements.direct(connection -> isBehindInH2(connection, key))) {
                 execute(
                         "alter table %s alter column %s restart with %s"
                                 .formatted(sql.table(), sql.quoted(column), key + 1));
             }
+        }
+    }
+
+    private void passNamedInH2(String sequence, long key) {
+        var next = "select next value for " + sequence;
+        if (statements.direct(connection -> Jdbc.number(connection, next)) < key) {
+            execute("alter sequence %s restart with %s".formatted(sequence, key + 1));
         }
     }
 

@@ -59,11 +59,12 @@ final class Keyset {
 
     @SuppressWarnings("unchecked") // A field has the type of its column.
     private static <T> Term<?> term(
-            Field<?> field, Column<T> column, int index, Direction direction, Dialect dialect) {
-        boolean isNullable = column.is(Trait.NULLABLE);
+            Field<?> declared, Column<?> column, int index, Direction direction, Dialect dialect) {
+        var plain = (ColumnType<T>) column.type().plain();
+        var field = plain.equals(column.type()) ? declared : declared.coerce(plain.jooq());
         var type = field.getType();
         if (type.isEnum()
-                || (dialect.isMySql() && column.type() instanceof NativeText)
+                || (dialect.isMySql() && plain instanceof NativeText)
                 || (dialect == Dialect.SQLITE && Temporal.class.isAssignableFrom(type))) {
             // MySQL sorts an enum by position, but compares it as text. SQLite compares the stored
             // text of a time, which has several formats.
@@ -71,14 +72,14 @@ final class Keyset {
                     dialect.isMySql()
                             ? DSL.function("concat", String.class, field)
                             : field.coerce(String.class);
-            return new Term<>(text, ColumnTypes.STRING, index, isNullable, direction);
+            return new Term<>(text, ColumnTypes.STRING, index, column, direction);
         }
         if (!Cursor.holds(type)) {
             throw new PageRefused(
                     "a cursor cannot follow the column %s, whose values cannot be compared exactly: sort by another"
                             .formatted(column.name()));
         }
-        return new Term<>((Field<T>) field, column.type(), index, isNullable, direction);
+        return new Term<>((Field<T>) field, plain, index, column, direction);
     }
 
     OrderField<?>[] order() {
@@ -89,7 +90,9 @@ final class Keyset {
     List<@Nullable Object> position(Row row) throws SQLException {
         var values = new ArrayList<@Nullable Object>(terms.size());
         for (var term : terms) {
-            values.add(row.at(term.index, term.type));
+            var value = row.at(term.index, term.type);
+            // A tree has read its values already, as those of the record.
+            values.add(row instanceof TreeRow ? term.column.plain(value) : value);
         }
         return values;
     }
@@ -141,15 +144,11 @@ final class Keyset {
      */
     @SuppressWarnings("unchecked") // The cursor parses each value as the type of its field.
     private record Term<T>(
-            Field<T> field,
-            ColumnType<T> type,
-            int index,
-            boolean isNullable,
-            Direction direction) {
+            Field<T> field, ColumnType<T> type, int index, Column<?> column, Direction direction) {
 
         SortField<T> sorted() {
             var sorted = direction.isDescending ? field.desc() : field.asc();
-            if (!isNullable || !direction.namesNulls) {
+            if (!column.is(Trait.NULLABLE) || !direction.namesNulls) {
                 return sorted;
             }
             return direction.hasNullsLast ? sorted.nullsLast() : sorted.nullsFirst();
@@ -174,7 +173,9 @@ final class Keyset {
         }
 
         private Condition orLaterNulls(Condition values) {
-            return isNullable && direction.hasNullsLast ? values.or(field.isNull()) : values;
+            return column.is(Trait.NULLABLE) && direction.hasNullsLast
+                    ? values.or(field.isNull())
+                    : values;
         }
     }
 }

@@ -38,8 +38,8 @@ record LossyCalls<R>(Statements statements, TableSql sql, Dao<R, ?> dao) {
                         StaleRow::new);
             }
             if (matchColumns.contains(column)
-                    && given.get(i) instanceof String text
-                    && !text.equals(found.get(i))) {
+                    && column.plain(given.get(i)) instanceof String text
+                    && !text.equals(column.plain(found.get(i)))) {
                 warnOfCollation(column);
             }
         }

@@ -78,7 +78,7 @@ final class NestedValues {
         }
         if (dialect == Dialect.MYSQL
                 && field instanceof TableField
-                && value instanceof BigDecimal number
+                && PlainValues.of(field, value) instanceof BigDecimal number
                 && number.precision() - Math.min(0, number.scale()) > DOUBLE_DIGITS) {
             throw new MappingException(
                     "MySQL rounds the column %s to %s digits in a multiset: collect a join with Groups.by"

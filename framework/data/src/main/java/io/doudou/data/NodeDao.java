@@ -98,7 +98,9 @@ final class NodeDao extends Dao<TreeNode, Object> {
     @Override
     protected boolean hasKey(TreeNode row) {
         int generated = generated();
-        return generated < 0 || (row.get(generated) instanceof Number n && n.longValue() != 0);
+        return generated < 0
+                || (columns.get(generated).plain(row.get(generated)) instanceof Number n
+                        && n.longValue() != 0);
     }
 
     /** Whether the row has a value in a column that the database would generate. */

@@ -53,7 +53,7 @@ final class QueryMapping {
 
     /** A field of the table or its alias counts first, then one of that name that has no record. */
     private int index(Field<?> column, Field<?>[] fields) {
-        if (dialect.isMySql() && column.getType() == Float.class) {
+        if (dialect.isMySql() && PlainValues.type(column) == Float.class) {
             throw refused(
                     "would get only six digits of the float %s: use the DAO's select, or a double"
                             .formatted(column.getName()));

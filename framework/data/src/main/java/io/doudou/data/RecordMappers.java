@@ -146,7 +146,8 @@ final class RecordMappers implements RecordMapperProvider, RecordMatcher {
         return database.dialect();
     }
 
-    private RecordShape shape(Class<?> type) {
+    @Override
+    public RecordShape shape(Class<?> type) {
         return shapes.computeIfAbsent(type, RecordShape::of);
     }
 

@@ -14,4 +14,6 @@ interface RecordMatcher {
     RowMapping byName(Class<?> type, List<QueryColumn> columns, int depth);
 
     Dialect dialect();
+
+    RecordShape shape(Class<?> type);
 }

@@ -100,7 +100,7 @@ record RecordShape(Class<?> type, List<Component> components, Constructor<?> con
         }
 
         boolean isRecord() {
-            return valueClass().isRecord();
+            return valueClass().isRecord() && !PlainValues.isValueType(valueClass());
         }
 
         boolean isRow() {

@@ -7,7 +7,9 @@ import org.jspecify.annotations.Nullable;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.DateTimeException;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /** One row of a result, read from left to right by generated code. */
 @Internal
@@ -49,6 +51,17 @@ public sealed class Row permits ValueRow {
         throw new SQLException(
                 "the record owns rows of %s, which this query does not load: use its DAO, with a condition such as ID.in(select(...))"
                         .formatted(mapping.name()));
+    }
+
+    /** Reads the next columns as a record that may be absent; null if all are {@code NULL}. */
+    public <T> @Nullable T embedded(Embedded<T> reader, Column<?>... columns) throws SQLException {
+        var values = new ArrayList<@Nullable Object>(columns.length);
+        for (var column : columns) {
+            values.add(orNull(column));
+        }
+        return values.stream().allMatch(Objects::isNull)
+                ? null
+                : reader.read(new ValueRow(values, dialect));
     }
 
     /** Goes to the next row; false when there is none. */
@@ -186,5 +199,12 @@ public sealed class Row permits ValueRow {
 
     private SQLException unreadable(Column<?> column, Exception failure) throws SQLException {
         return UnreadableValue.located(failure, resultSet, index, column.name());
+    }
+
+    /** Creates an embedded record. */
+    @Internal
+    @FunctionalInterface
+    public interface Embedded<T> {
+        T read(Row row) throws SQLException;
     }
 }

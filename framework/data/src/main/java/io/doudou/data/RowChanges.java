@@ -58,7 +58,7 @@ record RowChanges<R>(
         return statements.atomically(() -> updateNow(where, row, changed, merged(json, where)));
     }
 
-    /** An update that so far only increments the version. */
+    /** An update that so far only increments the version, and sets the time of the change. */
     UpdateSetStep<Record> begin(DSLContext jooq) {
         return jooq.update(table).set(byField(Map.of()));
     }
@@ -92,7 +92,7 @@ record RowChanges<R>(
             return 0;
         }
         var plain = plainStatements.of(where);
-        if (plain == null) {
+        if (plain == null || sql.columns().stream().anyMatch(each -> each.is(Trait.CHANGED_AT))) {
             documents.forEach(
                     (column, json) ->
                             given.replace(column, DSL.val(json, JsonType.VERBATIM.jooq())));
@@ -123,7 +123,9 @@ record RowChanges<R>(
         var values = new LinkedHashMap<Field<?>, @Nullable Object>();
         given.forEach((column, value) -> values.put(field(column), value));
         for (var column : sql.columns()) {
-            if (column.is(Trait.VERSION)) {
+            if (column.is(Trait.CHANGED_AT)) {
+                values.put(field(column), Fills.stamp(column, statements.now()));
+            } else if (column.is(Trait.VERSION)) {
                 values.put(
                         field(column),
                         DSL.field(

@@ -23,7 +23,9 @@ import java.util.regex.Pattern;
  * @param valueOf gives a row's value
  */
 record RowGroups<V, R>(
-        Function<Collection<V>, List<R>> select, Function<R, @Nullable Object> valueOf) {
+        Function<Collection<V>, List<R>> select,
+        Function<R, @Nullable Object> valueOf,
+        Column<?> column) {
 
     private static final Pattern ACCENTS = Pattern.compile("\\p{M}");
 
@@ -39,12 +41,14 @@ record RowGroups<V, R>(
             group.add(row);
         }
         var alike = new HashMap<@Nullable Object, Integer>();
-        groups.keySet().forEach(value -> alike.merge(folded(value), 1, Integer::sum));
+        groups.keySet().forEach(value -> alike.merge(folded(column.plain(value)), 1, Integer::sum));
         if (alike.size() < groups.size()) {
             // A row is in the group of its own value only, but may belong to a similar one too.
             groups.replaceAll(
                     (value, rows) ->
-                            alike.getOrDefault(folded(value), 0) > 1 ? selectOne(value) : rows);
+                            alike.getOrDefault(folded(column.plain(value)), 0) > 1
+                                    ? selectOne(value)
+                                    : rows);
         }
         return groups;
     }

@@ -23,6 +23,7 @@ final class RowInserts<R, K> {
     private final TableSql sql;
     private final Dialect dialect;
     private final Optional<Column<?>> generated;
+    private final Fills<R> fills;
 
     /** Whether only the database knows some of the values that it stores. */
     private final boolean isReadBack;
@@ -30,6 +31,7 @@ final class RowInserts<R, K> {
     RowInserts(KeyedRows<R, K> table) {
         this.table = table;
         this.dao = table.dao();
+        this.fills = new Fills<>(table);
         this.sql = table.sql();
         this.dialect = table.statements().dialect();
         this.generated =
@@ -44,7 +46,12 @@ final class RowInserts<R, K> {
         return generated.isEmpty() || dao.hasKey(row);
     }
 
-    R insert(R row) {
+    Fills<R> fills() {
+        return fills;
+    }
+
+    R insert(R given) {
+        var row = fills.forInsert(given);
         boolean hasKey = hasKey(row);
         return isReadBack || (hasKey && generated.isPresent())
                 ? table.atomically(() -> insertAndComplete(row, sql.insert(hasKey), isReadBack))
@@ -64,7 +71,8 @@ final class RowInserts<R, K> {
     }
 
     /** Inserts a row without these columns. */
-    R insert(R row, List<Column<?>> omitted) {
+    R insert(R given, List<Column<?>> omitted) {
+        var row = fills.forInsert(given);
         return table.atomically(
                 () -> insertAndComplete(row, sql.insert(hasKey(row), omitted), true));
     }
@@ -111,7 +119,9 @@ final class RowInserts<R, K> {
                                     row ->
                                             (Number)
                                                     Objects.requireNonNull(
-                                                            ValueCells.of(dao, row).get(index)))
+                                                            column.plain(
+                                                                    ValueCells.of(dao, row)
+                                                                            .get(index))))
                             .mapToLong(Number::longValue)
                             .max()
                             .ifPresent(new KeySequence(table.statements(), sql, column)::pass);
@@ -119,7 +129,8 @@ final class RowInserts<R, K> {
     }
 
     /** Inserts rows in their order; must run in a transaction. */
-    List<R> insertAll(List<R> rows) {
+    List<R> insertAll(List<R> given) {
+        var rows = fills.forInsert(given);
         var inserted = new ArrayList<R>(rows.size());
         for (int from = 0; from < rows.size(); ) {
             boolean hasKey = hasKey(rows.get(from));

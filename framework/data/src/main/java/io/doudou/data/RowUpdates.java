@@ -35,7 +35,12 @@ final class RowUpdates<R, K> {
                         .anyMatch(each -> each.is(Trait.NOT_UPDATED) || each.is(Trait.READ_BACK));
     }
 
-    Optional<R> update(R row) {
+    Fills<R> fills() {
+        return inserts.fills();
+    }
+
+    Optional<R> update(R given) {
+        var row = fills().forUpdate(given);
         return sql.updatesJson()
                 ? merging(row, sql.keyAndVersion(), updates -> updates.updateAll(row))
                 : updateAll(row);
@@ -90,7 +95,8 @@ final class RowUpdates<R, K> {
         return stored;
     }
 
-    Optional<R> update(R row, List<Column<?>> changed) {
+    Optional<R> update(R given, List<Column<?>> changed) {
+        var row = fills().forUpdate(given);
         var update = sql.update(changed);
         return changed.stream().anyMatch(JsonType::isMerged)
                 ? merging(row, sql.keyAndVersion(), updates -> updates.updateAndReload(row, update))
@@ -125,8 +131,9 @@ final class RowUpdates<R, K> {
         return upsert(row, present(row));
     }
 
-    private R upsert(R row, List<Column<?>> changed) {
-        boolean hasKey = inserts.hasKey(row);
+    private R upsert(R given, List<Column<?>> changed) {
+        var row = fills().forUpdate(given);
+        boolean hasKey = bringsKey(row);
         var matchColumns =
                 sql.columns().stream()
                         .filter(each -> each.is(hasKey ? Trait.KEY : Trait.UNIQUE))
@@ -170,7 +177,7 @@ final class RowUpdates<R, K> {
         if (checksVersion(row)) {
             upsertVersion(row, sql.update(changed), matchColumns);
         } else if (statements.dialect() != Dialect.H2
-                && tryUpsert(row, inserts.hasKey(row), matchColumns, changed)) {
+                && tryUpsert(fills().forInsert(row), inserts.hasKey(row), matchColumns, changed)) {
             inserts.passGivenKeys(List.of(row));
         } else {
             updateOrInsert(row, sql.updateBy(matchColumns, changed));
@@ -184,7 +191,11 @@ final class RowUpdates<R, K> {
     }
 
     private boolean checksVersion(R row) {
-        return hasVersion && inserts.hasKey(row) && !isFresh(row);
+        return hasVersion && bringsKey(row) && !isFresh(row);
+    }
+
+    private boolean bringsKey(R row) {
+        return inserts.hasKey(row) && !fills().lacksKey(row);
     }
 
     /** A record with version 0 may have been made without reading the row, to replace it. */

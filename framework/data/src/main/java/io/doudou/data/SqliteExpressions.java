@@ -90,13 +90,13 @@ final class SqliteExpressions implements VisitListener {
     }
 
     private static boolean isFloat(Field<?> field) {
-        return field.getType() == Double.class || field.getType() == Float.class;
+        return PlainValues.type(field) == Double.class || PlainValues.type(field) == Float.class;
     }
 
     private static boolean isDecimal(Field<?> field) {
         return field instanceof QOM.Div<?> division
                 ? isDecimal(division.$arg1()) || isDecimal(division.$arg2())
-                : field.getType() == BigDecimal.class;
+                : PlainValues.type(field) == BigDecimal.class;
     }
 
     private static boolean isNow(Field<?> field) {

@@ -109,7 +109,7 @@ final class SqliteInspection {
                         "SQLite reuses the keys of deleted rows of %s, so an outdated record can change another row: copy the table in a migration to one with autoincrement"
                                 .formatted(name));
             }
-            var spelling = SPELLINGS.get(column.type());
+            var spelling = SPELLINGS.get(column.type().plain());
             if (spelling != null
                     && (Jdbc.exists(connection, FILLED_BY_SQLITE, name, column.name())
                             || hasOtherSpelling(connection, table, column, spelling))) {

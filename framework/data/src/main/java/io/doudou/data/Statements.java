@@ -11,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 
 import java.lang.ScopedValue.CallableOp;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -28,6 +30,7 @@ final class Statements {
     private final Map<String, String> owners = new ConcurrentHashMap<>();
     private final Map<String, Runnable> samples = new ConcurrentHashMap<>();
     private volatile @Nullable DSLContext jooqOfDaos;
+    private volatile InstantSource clock = InstantSource.system();
 
     Statements(Transactions transactions, Settings settings) {
         this.transactions = transactions;
@@ -163,5 +166,14 @@ final class Statements {
 
     Connections connections() {
         return connections;
+    }
+
+    void useClock(InstantSource other) {
+        clock = other;
+    }
+
+    /** The time for columns that a DAO fills. */
+    Instant now() {
+        return clock.instant();
     }
 }

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Builds the SQL statements of one table, and caches the most common ones. */
 final class TableSql {
@@ -43,7 +44,7 @@ final class TableSql {
     }
 
     /** The schema is part of the name: {@code sales.t_order}. */
-    private static String quoted(Dialect dialect, String table) {
+    static String quoted(Dialect dialect, String table) {
         return List.of(table.split("\\.")).stream().map(dialect::quoted).collect(joining("."));
     }
 
@@ -207,7 +208,11 @@ final class TableSql {
     Statement upsert(boolean hasKey, List<Column<?>> matchColumns, List<Column<?>> changed) {
         var set =
                 columns.stream()
-                        .filter(each -> changed.contains(each) || each.is(Trait.VERSION))
+                        .filter(
+                                each ->
+                                        changed.contains(each)
+                                                || each.is(Trait.VERSION)
+                                                || each.is(Trait.CHANGED_AT))
                         .filter(each -> !matchColumns.contains(each) && !each.is(Trait.KEY))
                         .filter(each -> !each.is(Trait.NOT_UPDATED))
                         .map(this::newValue)
@@ -283,7 +288,11 @@ final class TableSql {
                         .filter(each -> !each.is(Trait.NOT_INSERTED))
                         .filter(chosen)
                         .toList();
-        if (set.isEmpty() && !dialect.isMySql()) {
+        var counted =
+                columns.stream()
+                        .filter(each -> each.sequence(dialect).isPresent() && !set.contains(each))
+                        .toList();
+        if (set.isEmpty() && counted.isEmpty() && !dialect.isMySql()) {
             // Only the first form can be repeated for several rows, and SQLite lacks it.
             var defaults =
                     dialect == Dialect.POSTGRES
@@ -291,9 +300,19 @@ final class TableSql {
                             : " default values";
             return new Statement("insert into " + table + defaults, parameters(set));
         }
-        var values = set.stream().map(this::placeholder).collect(joining(", "));
-        var sql = "insert into " + table + " (" + names(set) + ")" + VALUES + "(" + values + ")";
+        var values =
+                Stream.concat(
+                                set.stream().map(this::placeholder),
+                                counted.stream().map(this::nextValue))
+                        .collect(joining(", "));
+        var names = names(Stream.concat(set.stream(), counted.stream()).toList());
+        var sql = "insert into " + table + " (" + names + ")" + VALUES + "(" + values + ")";
         return new Statement(sql, parameters(set));
+    }
+
+    private String nextValue(Column<?> column) {
+        var sequence = quoted(dialect, column.sequence(dialect).orElseThrow());
+        return dialect == Dialect.H2 ? "next value for " + sequence : "nextval('" + sequence + "')";
     }
 
     /** Updates only these columns of the row with the key; the key itself is not updated. */
@@ -302,7 +321,12 @@ final class TableSql {
         return updateRow(set, keyAndVersion());
     }
 
-    private Statement updateRow(List<Column<?>> set, List<Column<?>> where) {
+    private Statement updateRow(List<Column<?>> changed, List<Column<?>> where) {
+        var set =
+                Stream.concat(
+                                changed.stream(),
+                                columns.stream().filter(each -> each.is(Trait.CHANGED_AT)))
+                        .toList();
         var assignments = assignments(set);
         if (assignments.isEmpty()) {
             // SQL needs an assignment, and the caller needs to know whether the row exists.

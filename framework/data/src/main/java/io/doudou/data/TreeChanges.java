@@ -105,7 +105,9 @@ final class TreeChanges {
         var identity = new ArrayList<@Nullable Object>(table.isKeyless() ? table.components() : 1);
         for (int i = 0; i < table.components(); i++) {
             var column = table.columns().get(i);
-            if (i != table.foreignKey() && (table.isKeyless() || column.is(Trait.KEY))) {
+            if (i != table.foreignKey()
+                    && !column.isStamp()
+                    && (table.isKeyless() || column.is(Trait.KEY))) {
                 var value = table.dao().rows().stored(column, node.get(i));
                 identity.add(value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value);
             }

@@ -53,7 +53,9 @@ final class TreeRows<R, K> {
         this.hasVersion = roots.indexes(Trait.VERSION).length > 0;
         var lists = root.all().stream().skip(1).toList();
         this.isReadBack = lists.stream().anyMatch(TreeRows::isReadBack);
-        lists.forEach(list -> statements.owners().put(list.sql().name(), sql.name()));
+        if (hasVersion) {
+            lists.forEach(list -> statements.owners().put(list.sql().name(), sql.name()));
+        }
     }
 
     private static boolean isReadBack(TreeTable list) {
@@ -141,7 +143,9 @@ final class TreeRows<R, K> {
     /** Updates the root's own row, and returns the tree as it is then. */
     private Optional<TreeNode> updateRoot(TreeNode wanted, boolean seesLatest) {
         if (statements.dialect() == Dialect.POSTGRES && !root.sql().updatesJson()) {
-            return forWrites.updateAndLoad(wanted).or(() -> roots.updates().missing(wanted));
+            return forWrites
+                    .updateAndLoad(roots.updates().fills().forUpdate(wanted))
+                    .or(() -> roots.updates().missing(wanted));
         }
         return roots.update(wanted)
                 .flatMap(

@@ -154,7 +154,7 @@ final class TreeSql implements JoinedQueries {
     }
 
     private static boolean isLarge(Column<?> column) {
-        var type = column.type();
+        var type = column.type().plain();
         boolean hasLength = type.equals(ColumnTypes.STRING) || type.equals(ColumnTypes.BYTES);
         return !column.is(Trait.KEY)
                 && (type instanceof JsonType

@@ -6,7 +6,7 @@ import java.sql.SQLException;
 import java.util.List;
 
 /** A row of values in memory, which generated code reads as it would read them from the table. */
-sealed class ValueRow extends Row permits TreeRow {
+sealed class ValueRow extends Row permits GivenRow, TreeRow {
 
     private final List<@Nullable Object> values;
     private final Dialect dialect;

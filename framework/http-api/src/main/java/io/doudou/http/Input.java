@@ -9,6 +9,7 @@ import io.doudou.codec.NonFinite;
 import io.doudou.codec.Scalar;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.codec.UnknownFields;
+import io.doudou.codec.ValueTypes;
 import io.doudou.codec.binary.EitherJson;
 import io.doudou.codec.binary.Encodings;
 import io.doudou.fault.Cancelled;
@@ -779,10 +780,15 @@ public final class Input {
             try {
                 // A checkbox without a value of its own sends "on".
                 boolean isChecked =
-                        origin == Origin.FORM && text.equals("on") && Scalar.BOOLEAN.equals(scalar);
+                        origin == Origin.FORM
+                                && text.equals("on")
+                                && scalar.rule().equals(Scalar.BOOLEAN.rule());
                 return origin == Origin.QUERY_OF_PROTO
                         ? EitherJson.parse(scalar, text)
                         : scalar.parse(isChecked ? "true" : text);
+            } catch (ValueTypes.Refusal refusal) {
+                problems.add(where, refusal.detail());
+                return null;
             } catch (IllegalArgumentException broken) {
                 problems.add(where, "must be " + scalar.rule());
                 return null;

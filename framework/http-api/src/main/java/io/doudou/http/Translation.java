@@ -5,18 +5,9 @@ import io.doudou.fault.Problem;
 
 import org.jspecify.annotations.Nullable;
 
-import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -28,26 +19,18 @@ import java.util.regex.Pattern;
  */
 final class Translation implements Filter {
 
-    private static final String BUNDLE = "/ValidationMessages";
-
     /** {@code {key;member=value|fallback text}}. */
     private static final Pattern KEY = Pattern.compile("\\{([^{};|]+)((?:;[^{};|]*)*)\\|([^{}]*)}");
 
     private static final Pattern MEMBER = Pattern.compile("\\{([^{}]+)}");
 
-    /** How many languages of a caller are tried, because each means a search for files. */
-    private static final int LANGUAGES_MAX = 8;
-
-    private static final int BUNDLES_MAX = 100;
-
-    private final Function<String, @Nullable InputStream> resources;
-    private final Map<String, Optional<Properties>> bundles = new ConcurrentHashMap<>();
+    private final MessageBundles bundles;
 
     /**
      * @param resources opens a file of the service, or gives null
      */
     Translation(Function<String, @Nullable InputStream> resources) {
-        this.resources = resources;
+        this.bundles = new MessageBundles(resources);
     }
 
     @Override
@@ -57,7 +40,8 @@ final class Translation implements Filter {
         } catch (Fault fault) {
             boolean hasKeys =
                     fault.problems().stream().anyMatch(each -> KEY.matcher(each.detail()).find());
-            throw hasKeys ? translated(fault, bundles(request)) : fault;
+            var languages = request.headers().first("Accept-Language").orElse("");
+            throw hasKeys ? translated(fault, bundles.of(languages)) : fault;
         }
     }
 
@@ -96,59 +80,5 @@ final class Translation implements Filter {
                             }
                             return Matcher.quoteReplacement(name.group());
                         });
-    }
-
-    /** The bundles for the caller's languages in their order, then that without a language. */
-    private List<Properties> bundles(Request request) {
-        var found = new ArrayList<Properties>();
-        for (var language : languages(request)) {
-            var locale = Locale.forLanguageTag(language);
-            if (!locale.getCountry().isEmpty()) {
-                bundle("_" + locale.getLanguage() + "_" + locale.getCountry())
-                        .ifPresent(found::add);
-            }
-            if (!locale.getLanguage().isEmpty()) {
-                bundle("_" + locale.getLanguage()).ifPresent(found::add);
-            }
-        }
-        bundle("").ifPresent(found::add);
-        return found;
-    }
-
-    private static List<String> languages(Request request) {
-        try {
-            return request.headers().first("Accept-Language").stream()
-                    .flatMap(text -> Locale.LanguageRange.parse(text).stream())
-                    .map(Locale.LanguageRange::getRange)
-                    .limit(LANGUAGES_MAX)
-                    .toList();
-        } catch (IllegalArgumentException malformed) {
-            return List.of();
-        }
-    }
-
-    private Optional<Properties> bundle(String suffix) {
-        var cached = bundles.get(suffix);
-        if (cached != null) {
-            return cached;
-        }
-        var read = read(BUNDLE + suffix + ".properties");
-        if (bundles.size() < BUNDLES_MAX) {
-            bundles.put(suffix, read);
-        }
-        return read;
-    }
-
-    private Optional<Properties> read(String file) {
-        try (var in = resources.apply(file)) {
-            if (in == null) {
-                return Optional.empty();
-            }
-            var texts = new Properties();
-            texts.load(new InputStreamReader(in, StandardCharsets.UTF_8));
-            return Optional.of(texts);
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
     }
 }

@@ -4,6 +4,7 @@ import io.doudou.contract.MigrationVersions;
 import io.doudou.generator.read.Annotations;
 import io.doudou.generator.read.EclipseElements;
 import io.doudou.generator.read.FingerprintFiles;
+import io.doudou.generator.read.JsonRecordReader;
 import io.doudou.generator.read.Nesting;
 import io.doudou.generator.read.OutdatedTypes;
 import io.doudou.generator.read.PackedReader;
@@ -30,9 +31,10 @@ import javax.tools.Diagnostic;
 /**
  * The annotation processor. Generates routes, a client, codecs and OpenAPI documents for each
  * {@code @Service} interface (only client and codecs if it is {@code @Remote}), publishers and
- * listeners for each topic interface, a DAO for each {@code @Table} record, and a builder for each
- * {@code @Buildable} one. The output for a type depends only on that type, the types that it uses
- * and its resources. An incremental build may compile any of these alone.
+ * listeners for each topic interface, a DAO for each {@code @Table} record, a builder for each
+ * {@code @Buildable} one, and codecs for each {@code @JsonRecord}. The output for a type depends
+ * only on that type, the types that it uses and its resources. An incremental build may compile any
+ * of these alone.
  */
 public final class DoudouProcessor extends AbstractProcessor {
 
@@ -44,6 +46,7 @@ public final class DoudouProcessor extends AbstractProcessor {
                     "io.doudou.service.Topic",
                     TypeGenerator.TABLE,
                     BuildableRecords.ANNOTATION,
+                    JsonRecordReader.ANNOTATION,
                     PackedReader.PACKED);
 
     private final Progress progress = new Progress();
@@ -228,7 +231,9 @@ public final class DoudouProcessor extends AbstractProcessor {
     }
 
     private void generate(TypeElement type, TypeGenerator generator) throws IOException {
-        if (type.getKind().isInterface() || Annotations.has(type, TypeGenerator.TABLE)) {
+        if (type.getKind().isInterface()
+                || Annotations.has(type, TypeGenerator.TABLE)
+                || Annotations.has(type, JsonRecordReader.ANNOTATION)) {
             defaults.writeForType(type, generator.options().defaults());
         }
         generator.generate(type);

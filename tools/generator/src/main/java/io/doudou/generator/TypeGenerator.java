@@ -4,9 +4,11 @@ import io.doudou.generator.check.Checks;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.model.Service;
+import io.doudou.generator.model.Topics;
 import io.doudou.generator.read.Annotations;
 import io.doudou.generator.read.FingerprintFiles;
 import io.doudou.generator.read.ImplementationReader;
+import io.doudou.generator.read.JsonRecordReader;
 import io.doudou.generator.read.ModelReader;
 import io.doudou.generator.read.PackedReader;
 import io.doudou.generator.read.ResourceFiles;
@@ -63,13 +65,17 @@ record TypeGenerator(
         if (isBuildable && isInSource(type) && !processBuildable(type)) {
             return;
         }
+        boolean isJson = Annotations.has(type, JsonRecordReader.ANNOTATION);
+        if (isJson && !processJsonRecord(type)) {
+            return;
+        }
         if (PackedReader.appliesTo(type)) {
             processPacked(type);
         } else if (isService(type)) {
             processService(type);
         } else if (Annotations.has(type, TABLE)) {
             processTable(type);
-        } else if (!isBuildable) {
+        } else if (!isBuildable && !isJson) {
             processTopics(type);
         }
     }
@@ -108,6 +114,31 @@ record TypeGenerator(
                     "the builder of %s would be %s, which exists: rename one, or remove @Buildable"
                             .formatted(record.getSimpleName(), source.name().canonicalName());
             reporter.error(message, record);
+        }
+    }
+
+    /** Returns false if the class has to wait, or is not possible. */
+    private boolean processJsonRecord(TypeElement type) throws IOException {
+        var reader = new JsonRecordReader(elements(), options, reporter.sources());
+        var service = reader.read(type);
+        if (defers(reader, type)
+                || !reportAll(reader, Checks.of(new Topics(service, List.of())), type)) {
+            return false;
+        }
+        var source = javaWriter(type).writeJson(service);
+        try {
+            if (Annotations.has(type, TABLE)) {
+                writeSources(List.of(source), type);
+            } else {
+                writeCode(List.of(source), type);
+            }
+            return true;
+        } catch (FilerException exists) {
+            reporter.error(
+                    "@JsonRecord would generate %s, which exists: rename one"
+                            .formatted(source.name().canonicalName()),
+                    type);
+            return false;
         }
     }
 

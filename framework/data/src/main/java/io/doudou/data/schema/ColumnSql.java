@@ -20,6 +20,10 @@ final class ColumnSql {
      * @throws IllegalArgumentException for a kind that a newer generator wrote
      */
     static String type(Dialect dialect, RecordDescription.Column column) {
+        boolean isArray = column.kind().equals("JSON") && column.type().strip().endsWith("[]");
+        if (isArray && (dialect == Dialect.H2 || isMySql(dialect))) {
+            return "json";
+        }
         if (!column.type().isEmpty()) {
             return dialect == Dialect.H2 ? forH2(column) : column.type();
         }

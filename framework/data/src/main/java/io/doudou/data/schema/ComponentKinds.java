@@ -4,6 +4,8 @@ import io.doudou.data.Dialect;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 
 /**
  * The kinds of record components that suit an SQL type, the most convenient first. Many SQL types
@@ -11,6 +13,26 @@ import java.util.List;
  * nearly all of them.
  */
 final class ComponentKinds {
+
+    /** Begins the kind of a list, which that of its elements follows. */
+    static final String LIST = "LIST_OF_";
+
+    private static final Map<String, String> ELEMENTS =
+            Map.of(
+                    "text[]",
+                    "STRING",
+                    "character varying[]",
+                    "STRING",
+                    "boolean[]",
+                    "BOOLEAN",
+                    "smallint[]",
+                    "SHORT",
+                    "integer[]",
+                    "INT",
+                    "bigint[]",
+                    "LONG",
+                    "uuid[]",
+                    "UUID");
 
     private static final Kind TEXT = Kind.always("STRING");
 
@@ -48,7 +70,7 @@ final class ComponentKinds {
         return switch (dialect) {
             case H2 -> h2(type);
             case MARIADB, MYSQL -> mySql(type, column.fallback());
-            case POSTGRES -> postgres(type);
+            case POSTGRES -> list(column.type()).orElseGet(() -> postgres(type));
             case SQLITE -> sqlite(type, column.fallback());
         };
     }
@@ -79,6 +101,15 @@ final class ComponentKinds {
             case "binary", "binary varying", "binary large object", "java_object" -> only("BYTES");
             default -> standard(type);
         };
+    }
+
+    /** The kinds of an array whose elements have a plain Java type. */
+    private static Optional<List<Kind>> list(String sqlType) {
+        var misfit =
+                "case when array_ndims(c) > 1 or array_lower(c, 1) <> 1 then true else"
+                        + " array_position(c, null) is not null end";
+        return Optional.ofNullable(ELEMENTS.get(sqlType.replaceFirst("\\(\\d+\\)", "")))
+                .map(element -> orText(LIST + element, misfit));
     }
 
     private static List<Kind> postgres(SqlType type) {

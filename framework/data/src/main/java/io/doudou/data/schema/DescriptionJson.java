@@ -4,6 +4,7 @@ import io.doudou.codec.JsonFields;
 import io.doudou.codec.JsonReader;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Parses the {@code .table.json} file that is generated for a record. Stateless. */
@@ -33,7 +34,10 @@ final class DescriptionJson {
                     .optional("scale")
                     .optional("type")
                     .optional("options")
-                    .optional("comment");
+                    .optional("comment")
+                    .optional("sequence")
+                    .optional("start")
+                    .optional("increment");
 
     private static final JsonFields INDEX =
             JsonFields.none().optional("name").required("unique").required("columns");
@@ -92,6 +96,9 @@ final class DescriptionJson {
         var type = "";
         var options = "";
         var comment = "";
+        var sequence = "";
+        int start = 1;
+        int increment = 1;
         var object = in.object(COLUMN);
         for (int field = object.next(); field >= 0; field = object.next()) {
             switch (field) {
@@ -106,12 +113,28 @@ final class DescriptionJson {
                 case 8 -> scale = in.intValue();
                 case 9 -> type = in.string();
                 case 10 -> options = in.string();
-                default -> comment = in.string();
+                case 11 -> comment = in.string();
+                case 12 -> sequence = in.string();
+                case 13 -> start = in.intValue();
+                default -> increment = in.intValue();
             }
         }
         return new RecordDescription.Column(
-                name, kind, constants, key, generated, nullable, length, precision, scale, type,
-                options, comment);
+                name,
+                kind,
+                constants,
+                key,
+                generated,
+                nullable,
+                length,
+                precision,
+                scale,
+                type,
+                options,
+                comment,
+                sequence.isEmpty()
+                        ? Optional.empty()
+                        : Optional.of(new RecordDescription.Sequence(sequence, start, increment)));
     }
 
     private static IndexDefinition readIndex(JsonReader in) {

@@ -89,7 +89,7 @@ final class DesiredTable {
                         column.name(),
                         ColumnSql.type(dialect, column),
                         column.nullable(),
-                        column.generated(),
+                        column.generated() && !Sequences.fills(dialect, column),
                         fallback,
                         onUpdate,
                         column.comment());

@@ -187,6 +187,9 @@ public final class Planner {
         var stored = catalog.inspect(renames.storedName(name));
         var found = stored.map(each -> renames.applied(each, name));
         var wanted = collations.applied(table.details(), found);
+        new Sequences(catalog)
+                .missing(table.record(), found.isPresent())
+                .forEach(step -> draft.add(Phase.REFERENCE, step));
         if (found.isEmpty()) {
             create(wanted, planning, draft);
             new SimilarTables(planning, renames).warnings(wanted).forEach(draft::warn);

@@ -6,6 +6,7 @@ import io.doudou.codec.JsonReader;
 import io.doudou.fault.Problems;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The database-independent table mapping of a record, which the annotation processor writes next to
@@ -89,12 +90,49 @@ public record RecordDescription(
             int scale,
             String type,
             String options,
-            String comment) {
+            String comment,
+            Optional<Sequence> sequence) {
 
         public Column {
             constants = List.copyOf(constants);
         }
+
+        /** A column without a sequence. */
+        public Column(
+                String name,
+                String kind,
+                List<String> constants,
+                boolean key,
+                boolean generated,
+                boolean nullable,
+                int length,
+                int precision,
+                int scale,
+                String type,
+                String options,
+                String comment) {
+            this(
+                    name,
+                    kind,
+                    constants,
+                    key,
+                    generated,
+                    nullable,
+                    length,
+                    precision,
+                    scale,
+                    type,
+                    options,
+                    comment,
+                    Optional.empty());
+        }
     }
+
+    /**
+     * The sequence of a generated column. Only PostgreSQL and H2 use it; the others count
+     * themselves.
+     */
+    public record Sequence(String name, int start, int increment) {}
 
     /**
      * A foreign key column.

@@ -153,6 +153,7 @@ final class TableReversal {
             case "BYTES" -> "byte[]";
             case "DECIMAL" -> "BigDecimal";
             case "UUID" -> "UUID";
+            case String name when name.startsWith(ComponentKinds.LIST) -> "List";
             default ->
                     Stream.of(kind.name().split("_"))
                             .map(
@@ -200,7 +201,8 @@ final class TableReversal {
 
     /** Whether the component's Java type alone gives the column the type that it has. */
     private boolean isImplied(ColumnDetails actual, Column column) {
-        if (column.kind().equals("DECIMAL") && column.precision() == 0) {
+        if ((column.kind().equals("DECIMAL") && column.precision() == 0)
+                || column.kind().startsWith(ComponentKinds.LIST)) {
             return false;
         }
         var implied = ColumnSql.type(dialect, column);

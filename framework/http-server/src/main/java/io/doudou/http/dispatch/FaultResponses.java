@@ -10,6 +10,8 @@ import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.ErrorForm;
+import io.doudou.http.FaultTexts;
+import io.doudou.http.Headers;
 import io.doudou.http.Request;
 import io.doudou.http.RequestEnd;
 import io.doudou.http.Response;
@@ -34,13 +36,15 @@ import java.util.function.Consumer;
  * @param cancelledStatus the status of a cancelled request
  * @param admission provides the authentication challenge
  * @param form the format of HTTP errors; null: problem documents
+ * @param texts translates the responses, but not the log
  */
 public record FaultResponses(
         int cancelledStatus,
         Admission admission,
         @Nullable ErrorForm<?> form,
         int invalidStatus,
-        UpstreamRefusals upstream) {
+        UpstreamRefusals upstream,
+        FaultTexts texts) {
 
     private static final Logger LOG = System.getLogger(FaultResponses.class.getName());
 
@@ -56,7 +60,7 @@ public record FaultResponses(
 
     /** Like {@link #FaultResponses(int)}, for a server with logins. */
     public FaultResponses(int cancelledStatus, Admission admission, UpstreamRefusals upstream) {
-        this(cancelledStatus, admission, null, INVALID, upstream);
+        this(cancelledStatus, admission, null, INVALID, upstream, FaultTexts.ofProgram());
     }
 
     /**
@@ -67,14 +71,26 @@ public record FaultResponses(
     public FaultResponses withErrorForm(@Nullable ErrorForm<?> other) {
         return other == form
                 ? this
-                : new FaultResponses(cancelledStatus, admission, other, invalidStatus, upstream);
+                : new FaultResponses(
+                        cancelledStatus, admission, other, invalidStatus, upstream, texts);
     }
 
     /** Returns a copy with another status for invalid HTTP requests. */
     FaultResponses withInvalidStatus(int status) {
         return status == invalidStatus
                 ? this
-                : new FaultResponses(cancelledStatus, admission, form, status, upstream);
+                : new FaultResponses(cancelledStatus, admission, form, status, upstream, texts);
+    }
+
+    /** Returns a copy that responds in the language of a request with these headers. */
+    public FaultResponses forCaller(Headers headers) {
+        return new FaultResponses(
+                cancelledStatus,
+                admission,
+                form,
+                invalidStatus,
+                upstream,
+                texts.forCaller(headers));
     }
 
     /**
@@ -89,9 +105,10 @@ public record FaultResponses(
         if (RequestEnd.of(request).isCausedByClient(failure)) {
             return clientGone(path, id);
         }
+        var translating = forCaller(request.headers());
         return request.protocol() == Request.Protocol.HTTP
-                ? refusal(failure, path, id)
-                : response(failure, path, id);
+                ? translating.refusal(failure, path, id)
+                : translating.response(failure, path, id);
     }
 
     /** The problem document that ends a stream. A client that leaves is no failure to log. */
@@ -141,7 +158,7 @@ public record FaultResponses(
         var problem = response(adjusted, path, requestId);
         return form == null
                 ? problem
-                : withCustomBody(form, problem, fault(adjusted), path, requestId);
+                : withCustomBody(form, problem, texts.of(fault(adjusted)), path, requestId);
     }
 
     /**
@@ -208,7 +225,7 @@ public record FaultResponses(
                 CallScope.named(requestId).call(() -> log(failure, fault, message));
             }
         }
-        var response = document(fault, path, requestId);
+        var response = document(texts.of(fault), path, requestId);
         if (fault.status() == 401) {
             // A 401 needs a challenge (RFC 9110, 15.5.2).
             return response.with("WWW-Authenticate", admission.challenge(fault));

@@ -28,6 +28,7 @@ import javax.lang.model.SourceVersion;
 public final class RecordText {
 
     private static final String PERSISTENCE = "jakarta.persistence.";
+    private static final String LIST = "LIST_OF_";
 
     /** Text that a documentation comment keeps exactly as it is. */
     private static final Pattern PLAIN =
@@ -200,7 +201,7 @@ public final class RecordText {
         if (column.key()) {
             parts.add(annotation("Id", List.of()));
         }
-        if (column.generated()) {
+        if (column.generated() || isRandomKey(column)) {
             parts.add(annotation("GeneratedValue", List.of()));
         }
         reference(column).ifPresent(parts::add);
@@ -211,17 +212,33 @@ public final class RecordText {
         if (!members.isEmpty()) {
             parts.add(annotation("Column", members));
         }
-        var type = TYPES.getOrDefault(column.kind(), "String");
+        var type = type(column.kind());
         if (column.nullable()) {
             imports.add("org.jspecify.annotations.Nullable");
             type = BOXES.getOrDefault(type, type);
             // Before an array type the annotation would apply to the elements.
-            parts.add(type.equals("byte[]") ? "byte @Nullable []" : "@Nullable " + simple(type));
+            parts.add(type.equals("byte[]") ? "byte @Nullable []" : "@Nullable " + type);
         } else {
-            parts.add(simple(type));
+            parts.add(type);
         }
         parts.add(nameOf(column));
         return String.join(" ", parts);
+    }
+
+    /** The DAO makes such a key if a record has none, and the default stays for other programs. */
+    private static boolean isRandomKey(RecordDescription.Column column) {
+        return column.key()
+                && column.kind().equals("UUID")
+                && column.options().matches("(?i)default .*uuid\\w*\\(\\).*");
+    }
+
+    private String type(String kind) {
+        if (kind.startsWith(LIST)) {
+            var element = type(kind.substring(LIST.length()));
+            return "%s<%s>"
+                    .formatted(simple("java.util.List"), BOXES.getOrDefault(element, element));
+        }
+        return simple(TYPES.getOrDefault(kind, "String"));
     }
 
     private String nameOf(RecordDescription.Column column) {

@@ -111,6 +111,6 @@ final class ContentRules extends Rules {
     private static boolean isRawType(TypeUse use) {
         return use.type() instanceof Type.Raw
                 || use.type().is(ScalarKind.BYTES)
-                || use.type().is(ScalarKind.STRING);
+                || use.type().isPlain(ScalarKind.STRING);
     }
 }

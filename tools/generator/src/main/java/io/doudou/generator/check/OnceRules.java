@@ -48,7 +48,7 @@ final class OnceRules extends Rules {
     }
 
     private void checkKey(Parameter key) {
-        if (!key.use().value().type().is(ScalarKind.STRING)) {
+        if (!key.use().value().type().isPlain(ScalarKind.STRING)) {
             add(key, "the Idempotency-Key of a method with @Once must be a String");
         } else if (key.hints().defaultValue().isPresent()) {
             add(key, "with a @Default, different calls would share one Idempotency-Key: remove it");

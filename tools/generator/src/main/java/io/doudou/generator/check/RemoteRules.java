@@ -47,7 +47,7 @@ final class RemoteRules extends Rules {
             add(method, "@Accept needs media types such as \"application/vnd.shop.v2+json\"");
         }
         boolean isAddress =
-                result.is(ScalarKind.STRING)
+                result.isPlain(ScalarKind.STRING)
                         && method.success().form() == Success.Form.PLAIN
                         && !method.returnsRaw();
         if (method.success().isRedirect() && !isAddress) {

@@ -63,8 +63,10 @@ public sealed interface Limit {
      * A custom constraint with its own validator.
      *
      * @param members the explicitly set annotation attributes, as source code by name
+     * @param wrappers the number of a scalar's wrappers within which the validator takes it
      */
-    record CustomLimit(JavaName annotation, Map<String, String> members, JavaName validator)
+    record CustomLimit(
+            JavaName annotation, Map<String, String> members, JavaName validator, int wrappers)
             implements Limit {}
 
     /** The verdict of a custom constraint on null. Every other value passes. */

@@ -1,6 +1,7 @@
 package io.doudou.generator.model;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -70,11 +71,19 @@ public record Table(
     }
 
     /** A component whose record has columns of its own in this table. */
-    public record Embedded(String component, JavaName javaName, List<Part> parts) implements Part {
+    public record Embedded(String component, JavaName javaName, List<Part> parts, Presence presence)
+            implements Part {
 
         public Embedded {
             parts = List.copyOf(parts);
         }
+    }
+
+    /** Whether an embedded record may be absent, which makes all its columns null. */
+    public enum Presence {
+        ALWAYS,
+        NULLABLE,
+        OPTIONAL
     }
 
     /**
@@ -106,6 +115,7 @@ public record Table(
      * @param size its size limits
      * @param sql its explicit SQL type and options
      * @param checked its type with the constraints that the DAO checks, or {@link #UNCHECKED}
+     * @param sequence that of a generated column, if the record names one
      */
     public record Column(
             String component,
@@ -117,7 +127,8 @@ public record Table(
             Size size,
             Sql sql,
             Origin origin,
-            TypeUse checked)
+            TypeUse checked,
+            Optional<Sequence> sequence)
             implements Part {
 
         /** A type without constraints. */
@@ -140,8 +151,14 @@ public record Table(
         NULLABLE,
         NOT_INSERTED,
         NOT_UPDATED,
-        UNIQUE
+        UNIQUE,
+        RANDOM,
+        CREATED_AT,
+        CHANGED_AT
     }
+
+    /** A sequence, with the numbers that it is created with. */
+    public record Sequence(String name, int start, int increment) {}
 
     /**
      * The size limits of a column; 0 where unspecified.
@@ -166,6 +183,11 @@ public record Table(
 
         /** Unspecified. */
         public static final Sql NONE = new Sql("", "");
+
+        /** Whether the type is an array of PostgreSQL. */
+        public boolean isArray() {
+            return type.strip().endsWith("[]");
+        }
     }
 
     /** Indexes and constraints. */

@@ -1,6 +1,7 @@
 package io.doudou.generator.model;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * One topic interface.
@@ -26,8 +27,10 @@ public record Topics(Service contract, List<Topic> list) {
      * @param name the topic name
      * @param kind tells its events from those of other methods of the topic; may be empty
      * @param key the event component that is the message key; empty if none
+     * @param wrappedKey the key's type, if the message has the value that it stands for
      */
-    public record Topic(Method method, String name, String kind, String key) {
+    public record Topic(
+            Method method, String name, String kind, String key, Optional<Type.Scalar> wrappedKey) {
 
         /** Its name in contract and message descriptors, as {@code SharedTopic} expects it. */
         public String qualifiedName() {

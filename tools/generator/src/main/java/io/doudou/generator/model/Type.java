@@ -1,5 +1,8 @@
 package io.doudou.generator.model;
 
+import java.util.List;
+import java.util.stream.Stream;
+
 /** The type of a value, reduced to what matters for serialization and generated code. */
 public sealed interface Type {
 
@@ -18,6 +21,16 @@ public sealed interface Type {
         return this instanceof Anything any && any.wellKnown().equals("Value");
     }
 
+    /** Whether it is a scalar that has another type in Java. */
+    default boolean isWrapped() {
+        return this instanceof Scalar scalar && !scalar.wrappers().isEmpty();
+    }
+
+    /** Whether it is a scalar of that kind in Java too. */
+    default boolean isPlain(ScalarKind kind) {
+        return is(kind) && !isWrapped();
+    }
+
     default boolean isPrimitive() {
         return this instanceof Scalar scalar && scalar.primitive();
     }
@@ -27,15 +40,42 @@ public sealed interface Type {
      *
      * @param primitive whether the Java type is {@code int} rather than {@code Integer}
      * @param quoted whether the number is a string in JSON
+     * @param wrappers the Java types that stand for it, from the inside out. Only Java code sees
+     *     them: documents, contracts and tables have the kind.
      */
-    record Scalar(ScalarKind kind, boolean primitive, boolean quoted) implements Type {
+    record Scalar(ScalarKind kind, boolean primitive, boolean quoted, List<Wrapper> wrappers)
+            implements Type {
+
+        public Scalar {
+            wrappers = List.copyOf(wrappers);
+        }
+
         public Scalar(ScalarKind kind, boolean primitive) {
             this(kind, primitive, false);
         }
 
+        public Scalar(ScalarKind kind, boolean primitive, boolean quoted) {
+            this(kind, primitive, quoted, List.of());
+        }
+
+        /** The scalar as a further Java type stands for it. */
+        public Scalar within(Wrapper outer) {
+            return new Scalar(
+                    kind,
+                    false,
+                    quoted,
+                    Stream.concat(wrappers.stream(), Stream.of(outer)).toList());
+        }
+
+        /** The scalar inside of only so many of its wrappers. */
+        public Scalar upTo(int count) {
+            return new Scalar(kind, false, quoted, wrappers.subList(0, count));
+        }
+
         /** The type as part of generated names: {@code Int}, {@code Integer}, {@code LongText}. */
         public String label() {
-            return quoted ? plainLabel() + "Text" : plainLabel();
+            var name = isWrapped() ? wrappers.getLast().type().simpleName() : plainLabel();
+            return quoted ? name + "Text" : name;
         }
 
         private String plainLabel() {
@@ -90,7 +130,7 @@ public sealed interface Type {
         }
 
         public boolean hasStringKeys() {
-            return key.is(ScalarKind.STRING);
+            return key.isPlain(ScalarKind.STRING);
         }
     }
 

@@ -60,7 +60,7 @@ final class Advice {
         return switch (kind) {
             case INTERFACE -> "a record, or make it a sealed interface of records";
             case ANNOTATION_TYPE -> "String";
-            default -> "a record with the same parts";
+            default -> "a record with the same parts, or a ValueConverter that @ConvertedBy names";
         };
     }
 }

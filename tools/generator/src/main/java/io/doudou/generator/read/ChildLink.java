@@ -97,7 +97,9 @@ record ChildLink(
 
     private boolean holdsKey(Table.Column column) {
         return column.use().value().type() instanceof Type.Scalar scalar
-                && ownerKey.use().value().type().is(scalar.kind())
+                && ownerKey.use().value().type() instanceof Type.Scalar key
+                && key.kind() == scalar.kind()
+                && key.wrappers().equals(scalar.wrappers())
                 && !column.is(Trait.NOT_INSERTED)
                 && !column.is(Trait.GENERATED);
     }
@@ -152,7 +154,8 @@ record ChildLink(
                 size,
                 sql,
                 here.origin(),
-                Table.Column.UNCHECKED);
+                Table.Column.UNCHECKED,
+                Optional.empty());
     }
 
     private List<Table.Sort> order(String text, Table child) {

@@ -86,7 +86,6 @@ record ChildrenReader(
     }
 
     private boolean canBeOwned(TypeElement record) {
-        var generated = context.elements().getTypeElement(generatedName().canonicalName());
         if (owner.records().contains(record)) {
             return refuse(
                     "%s would own itself to any depth: keep the key of the parent with @ManyToOne, and use selectGrouped"
@@ -97,11 +96,7 @@ record ChildrenReader(
                     "the table %s holds other rows of this record already: drop @Table from %s, so that each list gets a table"
                             .formatted(tableName(record), record.getSimpleName()));
         }
-        return generated == null
-                || !Annotations.has(generated, TABLE)
-                || refuse(
-                        "the list and the record %1$s would both generate %1$sTable: rename one"
-                                .formatted(generated.getSimpleName()));
+        return true;
     }
 
     private boolean hasSimpleKey() {
@@ -126,11 +121,15 @@ record ChildrenReader(
                 : owner.table() + "_" + Cases.toSnake(field.getSimpleName().toString());
     }
 
-    /** {@code OrderLines}. */
+    /** {@code OrderLines}; {@code OrderLinesList} if a record with a table has that name. */
     private JavaName generatedName() {
         var list = field.getSimpleName().toString();
         var name = list.substring(0, 1).toUpperCase(Locale.ROOT) + list.substring(1);
         var prefix = owner.generated();
-        return new JavaName(prefix.packageName(), List.of(prefix.simpleName() + name));
+        var usual = new JavaName(prefix.packageName(), List.of(prefix.simpleName() + name));
+        var namesake = context.elements().getTypeElement(usual.canonicalName());
+        return namesake != null && Annotations.has(namesake, TABLE)
+                ? new JavaName(usual.packageName(), List.of(usual.simpleName() + "List"))
+                : usual;
     }
 }

@@ -18,13 +18,20 @@ final class Counterparts {
                     case DOCUMENT -> document(name, attributes);
                     case CONTAINER, GUARD, CONSTRAINT -> other(name);
                     case OPENING, ACCESS_RULE, ROUTE, JAVAX -> "";
-                    case PERSISTENCE ->
-                            name.matches("(Pre|Post)[A-Z].*|EntityListeners")
-                                    ? "a DAO runs no callbacks, so do this in the code that calls"
-                                            + " it"
-                                    : "";
+                    case PERSISTENCE -> persistence(name);
                 };
         return advice.isEmpty() ? family.advice() : advice;
+    }
+
+    private static String persistence(String name) {
+        return switch (name) {
+            case "CreatedDate", "CreationTimestamp", "DateCreated" -> "write @CreatedAt";
+            case "LastModifiedDate", "UpdateTimestamp", "DateUpdated" -> "write @ChangedAt";
+            default ->
+                    name.matches("(Pre|Post)[A-Z].*|EntityListeners")
+                            ? "a DAO runs no callbacks, so do this in the code that calls it"
+                            : "";
+        };
     }
 
     private static String property(Map<String, String> attributes) {
@@ -74,7 +81,8 @@ final class Counterparts {
                     "times are in ISO 8601, and @JsonText quotes a number; use a String for other"
                             + " formats";
             case "JsonValue", "JsonCreator", "JsonbCreator" ->
-                    "name enum constants with @JsonName; a record is an object of its components";
+                    "write @ValueType on a record with one component, and name enum constants with"
+                            + " @JsonName";
             case "JsonPropertyOrder", "JsonbPropertyOrder" -> "put the components in that order";
             case "JsonPropertyDescription", "JsonClassDescription" -> "write a doc comment";
             case "JacksonXmlProperty", "JacksonXmlRootElement", "JacksonXmlElementWrapper" ->

@@ -46,6 +46,14 @@ final class CustomConstraintReader {
      * The limit that the most specific validator checks; empty when there is none for that type.
      */
     Optional<Limit> read(ConstraintUse use, Type type, Site site) {
+        var limit = readExactly(use, type, site);
+        return type instanceof Type.Scalar scalar && scalar.isWrapped()
+                ? limit.or(() -> read(use, scalar.upTo(scalar.wrappers().size() - 1), site))
+                : limit;
+    }
+
+    private Optional<Limit> readExactly(ConstraintUse use, Type type, Site site) {
+        int wrappers = type instanceof Type.Scalar scalar ? scalar.wrappers().size() : 0;
         return use.validators().stream()
                 .filter(
                         each ->
@@ -53,10 +61,10 @@ final class CustomConstraintReader {
                                         .filter(accepted -> accepts(accepted, type))
                                         .isPresent())
                 .max(Comparator.comparingInt(each -> specificity(validated(each).orElseThrow())))
-                .map(each -> limit(use, each, site));
+                .map(each -> limit(use, each, wrappers, site));
     }
 
-    private Limit limit(ConstraintUse use, TypeElement validator, Site site) {
+    private Limit limit(ConstraintUse use, TypeElement validator, int wrappers, Site site) {
         var name =
                 "the validator %s of @%s ".formatted(validator.getSimpleName(), use.simpleName());
         var advice = ": check the value in the service's method instead";
@@ -75,7 +83,7 @@ final class CustomConstraintReader {
                     name + "expects a container to set it up" + advice);
         }
         return new Limit.CustomLimit(
-                JavaNames.of(use.type()), members(use), JavaNames.of(validator));
+                JavaNames.of(use.type()), members(use), JavaNames.of(validator), wrappers);
     }
 
     private static boolean needsContainer(TypeElement validator) {
@@ -104,21 +112,9 @@ final class CustomConstraintReader {
                 .flatMap(
                         parent ->
                                 validated((TypeElement) parent.asElement())
-                                        .map(found -> argument(parent, found))
+                                        .map(found -> Supertypes.argument(parent, found))
                                         .stream())
                 .findFirst();
-    }
-
-    private static TypeMirror argument(DeclaredType parent, TypeMirror type) {
-        int index =
-                type instanceof TypeVariable variable
-                        ? ((TypeElement) parent.asElement())
-                                .getTypeParameters()
-                                .indexOf(variable.asElement())
-                        : -1;
-        return index < 0 || parent.getTypeArguments().isEmpty()
-                ? type
-                : parent.getTypeArguments().get(index);
     }
 
     /** A type has a higher number than each of its supertypes. */
@@ -161,6 +157,8 @@ final class CustomConstraintReader {
 
     private Optional<TypeElement> element(Type type) {
         return switch (type) {
+            case Type.Scalar scalar when scalar.isWrapped() ->
+                    named(scalar.wrappers().getLast().type().canonicalName());
             case Type.Scalar scalar -> named(scalar.kind().javaName());
             case Type.ListOf list ->
                     named(list.isCollection() ? "java.util.Collection" : "java.util.List");

@@ -50,6 +50,8 @@ final class DeclarationReader {
     private final ComponentReader components;
     private final InvariantReader invariants;
     private final ForeignReader foreign;
+    private final Converters converters;
+    private final WrapperReader wrappers;
     private final Map<Instance, String> names = new HashMap<>();
     private final Set<String> taken = new HashSet<>();
     private final Map<String, Declaration> declarations = new TreeMap<>();
@@ -60,6 +62,16 @@ final class DeclarationReader {
         this.components = new ComponentReader(context, this, types);
         this.invariants = new InvariantReader(context, types);
         this.foreign = new ForeignReader(context);
+        this.converters = new Converters(context);
+        this.wrappers = new WrapperReader(context, types, components, converters);
+    }
+
+    Converters converters() {
+        return converters;
+    }
+
+    WrapperReader wrappers() {
+        return wrappers;
     }
 
     TypeReader types() {
@@ -123,7 +135,7 @@ final class DeclarationReader {
         if (name.length() > NAME_MAX) {
             context.reportError(site, "this generic type is infinitely recursive: simplify it");
         } else {
-            declarations.put(name, read.apply(name));
+            declarations.put(name, converters.within(element, () -> read.apply(name)));
         }
         return name;
     }
@@ -256,6 +268,12 @@ final class DeclarationReader {
             var advice = " has type parameters of its own: give it those of ";
             context.reportError(site, variant.getQualifiedName() + advice + choice.getSimpleName());
             return Stream.empty();
+        }
+        if (Annotations.has(variant, WrapperReader.VALUE_TYPE)) {
+            context.reportError(
+                    site,
+                    "%s is an object as a %s, but a single value by itself: remove @ValueType, or give %2$s a converter with @ConvertedBy"
+                            .formatted(variant.getSimpleName(), choice.getSimpleName()));
         }
         if (variant.getKind() == ElementKind.RECORD) {
             var record = record(variant, given.get(), site);

@@ -15,7 +15,12 @@ import javax.lang.model.util.Elements;
 
 /** Reads one annotated type into the model, and collects its problems. Single-use. */
 public abstract sealed class ModelReader
-        permits ImplementationReader, PackedReader, ServiceReader, TableReader, TopicsReader {
+        permits ImplementationReader,
+                JsonRecordReader,
+                PackedReader,
+                ServiceReader,
+                TableReader,
+                TopicsReader {
 
     final ReaderContext reading;
     final DeclarationReader declarations;

@@ -47,12 +47,15 @@ enum NumberEncoding {
                                     new Type.Scalar(
                                             ScalarKind.CLAMPED_LONG,
                                             scalar.primitive(),
-                                            scalar.quoted()))
+                                            scalar.quoted(),
+                                            scalar.wrappers()))
                             : Optional.empty();
             case QUOTED ->
                     switch (kind) {
                         case LONG, DECIMAL, BIG_INTEGER ->
-                                Optional.of(new Type.Scalar(kind, scalar.primitive(), true));
+                                Optional.of(
+                                        new Type.Scalar(
+                                                kind, scalar.primitive(), true, scalar.wrappers()));
                         default -> Optional.empty();
                     };
         };

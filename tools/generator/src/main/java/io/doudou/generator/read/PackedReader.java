@@ -7,6 +7,7 @@ import io.doudou.generator.model.Topics;
 import io.doudou.generator.model.Type;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 import javax.lang.model.element.ExecutableElement;
@@ -65,6 +66,7 @@ public final class PackedReader extends ModelReader {
                 Method.taking(body, method.getSimpleName().toString(), "", false, here.origin()),
                 name,
                 "",
-                "");
+                "",
+                Optional.empty());
     }
 }

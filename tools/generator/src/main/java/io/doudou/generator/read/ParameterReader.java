@@ -130,7 +130,7 @@ final class ParameterReader {
         boolean isJsonPart =
                 Annotations.has(element, RemoteSettingsReader.PART)
                         && !isFile(use)
-                        && !use.value().type().is(ScalarKind.STRING);
+                        && !use.value().type().isPlain(ScalarKind.STRING);
         return isJsonPart
                 || Annotations.has(element, DEEP_OBJECT)
                 || Annotations.has(element, RemoteSettingsReader.OTHER_MEMBERS);

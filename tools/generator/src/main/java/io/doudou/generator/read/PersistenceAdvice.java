@@ -6,6 +6,7 @@ import java.util.Set;
 
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 
 /** Suggests replacements for Jakarta Persistence annotations that need an ORM. */
 final class PersistenceAdvice {
@@ -16,6 +17,8 @@ final class PersistenceAdvice {
                     "Column",
                     "Id",
                     "GeneratedValue",
+                    "SequenceGenerator",
+                    "Enumerated",
                     "Version",
                     "Lob",
                     "Embedded",
@@ -42,12 +45,8 @@ final class PersistenceAdvice {
                     "drop it: @Table is enough",
                     "Transient",
                     "every component is a column: move it out of the record",
-                    "Enumerated",
-                    "enums are stored by name: write @Enumerated(EnumType.STRING), or an"
-                            + " int for a column of ordinals",
                     "Convert",
-                    "declare the component with the type of its column, and convert in a"
-                            + " method of the record",
+                    "write it on the component itself",
                     "ElementCollection",
                     "drop it to store the values as JSON, or write @OneToMany on a"
                             + " List of records",
@@ -61,7 +60,7 @@ final class PersistenceAdvice {
     /** One error message for each unsupported annotation. */
     static List<String> on(Element element) {
         return element.getAnnotationMirrors().stream()
-                .filter(annotation -> !agrees(annotation))
+                .filter(annotation -> !isConverter(annotation, element))
                 .map(Annotations::name)
                 .filter(name -> name.startsWith(TableReader.PERSISTENCE))
                 .map(name -> name.substring(TableReader.PERSISTENCE.length()))
@@ -70,10 +69,10 @@ final class PersistenceAdvice {
                 .toList();
     }
 
-    /** Whether it asks for what happens anyway. */
-    private static boolean agrees(AnnotationMirror annotation) {
-        return Annotations.name(annotation).equals(TableReader.PERSISTENCE + "Enumerated")
-                && "STRING".equals(Annotations.given(annotation).get("value"));
+    private static boolean isConverter(AnnotationMirror annotation, Element element) {
+        return Annotations.simpleName(annotation).equals("Convert")
+                && element.getKind() == ElementKind.FIELD
+                && !Annotations.has(element, TableReader.PERSISTENCE + "Embedded");
     }
 
     private static String replacement(String name) {

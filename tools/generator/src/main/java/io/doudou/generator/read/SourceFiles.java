@@ -3,6 +3,7 @@ package io.doudou.generator.read;
 import java.io.IOException;
 import java.nio.file.FileSystemNotFoundException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 
 import javax.annotation.processing.ProcessingEnvironment;
@@ -47,6 +48,17 @@ public final class SourceFiles {
     /** The sources of a finished analysis by javac. */
     static SourceFiles of(Elements elements) {
         return new SourceFiles(elements, Set.of(), Comments.of(elements), SavedComments.none());
+    }
+
+    /** The types of this compilation that have an annotation, nested ones included. */
+    List<TypeElement> annotatedWith(String annotation) {
+        var types =
+                roots.stream()
+                        .sorted()
+                        .map(elements::getTypeElement)
+                        .filter(Objects::nonNull)
+                        .toList();
+        return Nesting.withNested(types).filter(type -> Annotations.has(type, annotation)).toList();
     }
 
     public boolean contain(TypeElement type) {

@@ -8,6 +8,8 @@ import java.util.stream.Stream;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.type.TypeVariable;
 
 /** Walks up the hierarchy of a type. */
 final class Supertypes {
@@ -39,5 +41,21 @@ final class Supertypes {
                 .filter(each -> each.getKind() == TypeKind.DECLARED)
                 .map(DeclaredType.class::cast)
                 .toList();
+    }
+
+    /**
+     * The argument that a supertype has for a type, if that is one of its parameters; else the
+     * type.
+     */
+    static TypeMirror argument(DeclaredType parent, TypeMirror type) {
+        int index =
+                type instanceof TypeVariable variable
+                        ? ((TypeElement) parent.asElement())
+                                .getTypeParameters()
+                                .indexOf(variable.asElement())
+                        : -1;
+        return index < 0 || parent.getTypeArguments().isEmpty()
+                ? type
+                : parent.getTypeArguments().get(index);
     }
 }

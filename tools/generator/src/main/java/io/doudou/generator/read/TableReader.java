@@ -3,13 +3,12 @@ package io.doudou.generator.read;
 import static io.doudou.release.StricterRule.DUPLICATE_COLUMNS;
 import static io.doudou.release.StricterRule.UNAPPLIED_TABLE_ATTRIBUTES;
 
-import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.JavaName;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Options;
 import io.doudou.generator.model.Parameter;
-import io.doudou.generator.model.ScalarKind;
 import io.doudou.generator.model.Table;
+import io.doudou.generator.model.Table.Presence;
 import io.doudou.generator.model.Table.Trait;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
@@ -17,7 +16,6 @@ import io.doudou.generator.model.UniqueNames;
 import io.doudou.generator.read.ChildrenReader.Owner;
 
 import java.util.ArrayList;
-import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,6 +27,7 @@ import javax.lang.model.element.PackageElement;
 import javax.lang.model.element.RecordComponentElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.Elements;
 
 /**
@@ -50,9 +49,6 @@ public final class TableReader extends ModelReader {
     /** The digits of a second in the columns of times. */
     private static final int SECOND_DIGITS = 6;
 
-    private static final Set<ScalarKind> WHOLE_NUMBERS =
-            Set.of(ScalarKind.BYTE, ScalarKind.SHORT, ScalarKind.INT, ScalarKind.LONG);
-
     private final Set<String> constants = new HashSet<>();
     private final List<Method> jsonColumnMethods = new ArrayList<>();
     private final List<TypeElement> rows = new ArrayList<>();
@@ -60,10 +56,15 @@ public final class TableReader extends ModelReader {
     private final Set<TypeElement> embedding = new HashSet<>();
     private final Set<String> insertedColumns = new HashSet<>();
     private final RuleReader rules;
+    private final List<TypeElement> jpaConverters =
+            reading.sources().annotatedWith(PERSISTENCE + "Converter");
     private final RowConstraints constraints = new RowConstraints(reading);
 
     /** Those of the embedded record that is being read. */
     private ColumnOverrides overrides = ColumnOverrides.NONE;
+
+    /** Whether an embedded record that is being read may be absent. */
+    private boolean mayBeAbsent;
 
     public TableReader(Elements elements, Options options) {
         this(elements, options, SourceFiles.of(elements));
@@ -101,9 +102,11 @@ public final class TableReader extends ModelReader {
 
     private Table table(Owner self, Site site) {
         var type = self.record();
+        self.records().forEach(declarations.converters()::begin);
         checkAnnotations(type, site);
         var parts = parts(type, site);
         addChildren(self, parts, site);
+        checkJsonClass(type, site);
         return new Table(
                 JavaNames.of(type),
                 self.table(),
@@ -111,6 +114,17 @@ public final class TableReader extends ModelReader {
                 parts,
                 rules.of(type),
                 contract(self.generated(), type, "", jsonColumnMethods, Set.of()));
+    }
+
+    private void checkJsonClass(TypeElement type, Site site) {
+        if (!jsonColumnMethods.isEmpty()
+                && Annotations.has(type, JsonRecordReader.ANNOTATION)
+                && Annotations.has(type, PERSISTENCE + "Table")) {
+            reading.reportError(
+                    site,
+                    "%sJson has the codecs of this table's JSON columns: write @JsonRecord on a record of its own"
+                            .formatted(type.getSimpleName()));
+        }
     }
 
     /** Lists are read last, because their tables refer to the key. */
@@ -193,14 +207,58 @@ public final class TableReader extends ModelReader {
 
     private Table.Part embedded(RecordComponentElement component, Element field, Site here) {
         var name = component.getSimpleName().toString();
-        if (component.asType() instanceof DeclaredType declared
-                && declared.asElement() instanceof TypeElement type
-                && type.getKind() == ElementKind.RECORD) {
-            return new Table.Embedded(name, JavaNames.of(type), embeddedParts(type, field, here));
+        var type = component.asType();
+        var presence =
+                Annotations.ofUse(field, type).stream().anyMatch(TypeReader::isNullable)
+                        ? Presence.NULLABLE
+                        : Presence.ALWAYS;
+        if (JavaNames.is(type, "java.util.Optional")) {
+            type =
+                    ((DeclaredType) type)
+                            .getTypeArguments().stream()
+                                    .<TypeMirror>map(it -> it)
+                                    .findFirst()
+                                    .orElse(type);
+            presence = Presence.OPTIONAL;
         }
-        reading.reportError(
-                here, "only a record can be embedded: write a record, or drop @Embedded");
-        return new Table.Embedded(name, new JavaName("", List.of("?")), List.of());
+        if (!(type instanceof DeclaredType declared
+                && declared.asElement() instanceof TypeElement record
+                && record.getKind() == ElementKind.RECORD)) {
+            reading.reportError(
+                    here, "only a record can be embedded: write a record, or drop @Embedded");
+            return new Table.Embedded(name, new JavaName("", List.of("?")), List.of(), presence);
+        }
+        boolean outer = mayBeAbsent;
+        mayBeAbsent |= presence != Presence.ALWAYS;
+        var parts =
+                declarations.converters().within(record, () -> embeddedParts(record, field, here));
+        mayBeAbsent = outer;
+        return new Table.Embedded(
+                name, JavaNames.of(record), parts, checked(presence, parts, here));
+    }
+
+    /** Without a required column, an absent record and one of nulls would be the same row. */
+    private Presence checked(Presence presence, List<Table.Part> parts, Site here) {
+        if (presence == Presence.ALWAYS) {
+            return presence;
+        }
+        if (Table.columns(parts).anyMatch(it -> it.is(Trait.KEY) || it.is(Trait.VERSION))) {
+            reading.reportError(
+                    here, "a key or version is never absent: move it out of the embedded record");
+        }
+        if (Table.columns(parts).anyMatch(it -> !it.use().nullable())) {
+            return presence;
+        }
+        var message =
+                "an embedded record that may be absent needs a component that is never null: make"
+                        + " one required, or the record";
+        if (presence == Presence.OPTIONAL) {
+            reading.reportError(here, message);
+        } else {
+            // Existing programs have it, and read a record of nulls.
+            reading.problems().tolerate(here, message);
+        }
+        return Presence.ALWAYS;
     }
 
     private List<Table.Part> embeddedParts(TypeElement record, Element field, Site here) {
@@ -222,34 +280,14 @@ public final class TableReader extends ModelReader {
     private Table.Column column(
             RecordComponentElement component, Element field, DocComment doc, Site here) {
         var name = component.getSimpleName().toString();
-        var annotations = Annotations.ofUse(field, component.asType());
-        var read = declarations.types().read(component.asType(), annotations, here);
-        // Constraints apply to writes only; a stored row must always be readable.
-        var checked = constraints.checked(read, here);
-        var use = read.unconstrained();
+        var types = new ColumnTypeReader(reading, declarations, field, here);
+        var uses = types.read(component.asType());
+        types.warnOfAutomatic(jpaConverters);
+        var checked = constraints.checked(uses.declared(), here);
+        var use = uses.stored();
         new UnappliedAttributes(field)
                 .ofColumn(use, overrides)
                 .forEach(message -> reading.report(UNAPPLIED_TABLE_ATTRIBUTES, here, message));
-        if (use.value().type() instanceof Type.Anything) {
-            reading.reportError(
-                    here,
-                    "no column has the type Object: write a record, or a String for any JSON");
-        }
-        if (use.value().type().is(ScalarKind.URI) || use.value().type().is(ScalarKind.YEAR_MONTH)) {
-            reading.reportError(
-                    here,
-                    "no column has the type "
-                            + use.present().label()
-                            + ": write a String, or a LocalDate for a month");
-        }
-        if (use.value().type() instanceof Type.EnumRef reference
-                && declarations.declaration(reference) instanceof Declaration.EnumType type
-                && type.isNumbered()) {
-            reading.reportError(
-                    here,
-                    "no column holds the unrecognized numbers of %1$s: write %1$s.Known, or an int for its number"
-                            .formatted(type.name()));
-        }
         if (!use.value().type().isScalar()) {
             // The value is kept as JSON.
             var body = Parameter.body(name, use, here.origin());
@@ -258,7 +296,9 @@ public final class TableReader extends ModelReader {
         var attributes = ColumnAttributes.of(field, overrides);
         var columnName = attributes.nameOf(field);
         rules.add(columnName, attributes, field, here);
-        checkType(field, use, attributes, here);
+        types.check(use, attributes.sql());
+        checkPrecision(attributes, here);
+        var fills = new FillReader(reading, field, use, here);
         new ChildrenAttributes(reading, field, here).checkColumn();
         checkUnique(columnName, attributes, here);
         return new Table.Column(
@@ -267,11 +307,12 @@ public final class TableReader extends ModelReader {
                 columnName,
                 attributes.comment().isEmpty() ? doc.parameter(name) : attributes.comment(),
                 use,
-                traits(field, use, attributes),
+                traits(field, use, attributes, fills),
                 size(use, checked, attributes),
                 applied(attributes.sql(), use),
                 here.origin(),
-                checked);
+                checked,
+                fills.sequence());
     }
 
     private void checkUnique(String column, ColumnAttributes attributes, Site here) {
@@ -292,19 +333,7 @@ public final class TableReader extends ModelReader {
                 : new Table.Sql(sql.type(), "");
     }
 
-    private void checkType(Element field, TypeUse use, ColumnAttributes attributes, Site here) {
-        boolean isWhole =
-                use.type() instanceof Type.Scalar scalar && WHOLE_NUMBERS.contains(scalar.kind());
-        if (!isWhole && Annotations.has(field, PERSISTENCE + "GeneratedValue")) {
-            reading.reportError(
-                    here,
-                    "the database generates only integers: write long, or drop"
-                            + " @GeneratedValue and make the value in Java");
-        }
-        if (use.value().type().is(ScalarKind.DATE_TIME)) {
-            reading.reportError(
-                    here, "a DateTime may lack its offset: write Instant or LocalDateTime");
-        }
+    private void checkPrecision(ColumnAttributes attributes, Site here) {
         int digits = attributes.secondPrecision();
         if (digits >= 0 && digits != SECOND_DIGITS && attributes.sql().type().isEmpty()) {
             reading.report(
@@ -321,17 +350,16 @@ public final class TableReader extends ModelReader {
         return UniqueNames.of(label.toUpperCase(Locale.ROOT), "_", constants::add);
     }
 
-    private Set<Trait> traits(Element field, TypeUse use, ColumnAttributes attributes) {
-        var traits = EnumSet.noneOf(Trait.class);
+    private Set<Trait> traits(
+            Element field, TypeUse use, ColumnAttributes attributes, FillReader fills) {
+        var traits = new HashSet<>(fills.traits(attributes));
         boolean isKey = Annotations.has(field, PERSISTENCE + "Id");
         if (isKey) {
             traits.add(Trait.KEY);
-        } else if (use.nullable()) {
+        } else if (use.nullable() || mayBeAbsent) {
             traits.add(Trait.NULLABLE);
         }
-        if (Annotations.has(field, PERSISTENCE + "GeneratedValue")) {
-            traits.add(Trait.GENERATED);
-        }
+
         if (Annotations.has(field, PERSISTENCE + "Version")) {
             traits.add(Trait.VERSION);
         }

@@ -10,6 +10,7 @@ import io.doudou.release.StricterRule;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -44,6 +45,7 @@ public final class TopicsReader extends ModelReader {
 
     /** Reads the interface. The result is valid only if {@link #problems} is empty. */
     public Topics read(TypeElement type) {
+        declarations.converters().begin(type);
         var site = Site.of(type);
         checkDeclaration(type, site);
         var topics = new ArrayList<Topics.Topic>();
@@ -112,7 +114,11 @@ public final class TopicsReader extends ModelReader {
         } else if (hasTopicSignature(method)) {
             topics.add(
                     new Topics.Topic(
-                            method(method, here), name.get(), kind(method), key(method, here)));
+                            method(method, here),
+                            name.get(),
+                            kind(method),
+                            key(method, here),
+                            wrappedKey(method, here)));
         } else {
             reading.reportError(here, SIGNATURE_MESSAGE);
         }
@@ -129,7 +135,7 @@ public final class TopicsReader extends ModelReader {
         if (!key.isEmpty()
                 && event instanceof DeclaredType declared
                 && declared.asElement() instanceof TypeElement type
-                && !hasAccessor(type, key)) {
+                && accessor(type, key).isEmpty()) {
             reading.reportError(
                     here,
                     "the event has no %s: name the component whose value is the key"
@@ -138,12 +144,35 @@ public final class TopicsReader extends ModelReader {
         return key;
     }
 
-    private boolean hasAccessor(TypeElement type, String name) {
+    private Optional<Type.Scalar> wrappedKey(ExecutableElement method, Site here) {
+        if (!(method.getParameters().getFirst().asType() instanceof DeclaredType event)) {
+            return Optional.empty();
+        }
+        var type = (TypeElement) event.asElement();
+        return Annotations.text(method, KEY)
+                .flatMap(key -> accessor(type, key))
+                .map(accessor -> Supertypes.argument(event, accessor.getReturnType()))
+                .filter(key -> key.getKind() == TypeKind.DECLARED)
+                .flatMap(
+                        key ->
+                                declarations
+                                        .converters()
+                                        .within(
+                                                type,
+                                                () ->
+                                                        declarations
+                                                                .wrappers()
+                                                                .read((DeclaredType) key, here)))
+                .map(Type.Scalar.class::cast);
+    }
+
+    private Optional<ExecutableElement> accessor(TypeElement type, String name) {
         return ElementFilter.methodsIn(reading.elements().getAllMembers(type)).stream()
-                .anyMatch(
+                .filter(
                         method ->
                                 method.getSimpleName().contentEquals(name)
-                                        && method.getParameters().isEmpty());
+                                        && method.getParameters().isEmpty())
+                .findFirst();
     }
 
     private static boolean hasTopicSignature(ExecutableElement method) {

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.ElementKind;
@@ -83,8 +84,11 @@ final class TypeReader {
         if (type instanceof Type.ChangeOf change) {
             return change(change, nullable, annotations, site);
         }
-        var found = constraints.read(annotations, type, site);
-        return new TypeUse(type, nullable, found, hasNotNull(annotations));
+        var found =
+                Stream.concat(
+                        WrapperReader.constraintsOf(type).stream(),
+                        constraints.read(annotations, type, site).stream());
+        return new TypeUse(type, nullable, found.distinct().toList(), hasNotNull(annotations));
     }
 
     private void warnAboutAcceptedNull(List<AnnotationMirror> annotations, Site site) {
@@ -272,7 +276,11 @@ final class TypeReader {
                             : unsupported(site, Advice.on(element));
             case "io.doudou.service.Upload" -> new Type.Upload();
             case "io.doudou.service.Download" -> new Type.Download();
-            default -> reference(type, element, site);
+            default ->
+                    declarations
+                            .wrappers()
+                            .read(type, site)
+                            .orElseGet(() -> reference(type, element, site));
         };
     }
 
@@ -284,7 +292,12 @@ final class TypeReader {
     private Type map(DeclaredType type, Site site) {
         var key = argument(type, 0, site);
         var value = argument(type, 1, site);
-        if (key.nullable() || !key.constraints().isEmpty()) {
+        if (key.nullable()
+                || !key.constraints()
+                        .equals(
+                                WrapperReader.constraintsOf(key.type()).stream()
+                                        .distinct()
+                                        .toList())) {
             problems.add(
                     site,
                     "the keys of a map are never null, and are not validated: remove their"
@@ -300,7 +313,7 @@ final class TypeReader {
         // A key is text whatever the format of numbers is.
         return new Type.MapOf(
                 key.type() instanceof Type.Scalar scalar
-                        ? new Type.Scalar(scalar.kind(), false)
+                        ? new Type.Scalar(scalar.kind(), false, false, scalar.wrappers())
                         : key.type(),
                 value);
     }

@@ -42,7 +42,6 @@ final class UnappliedAttributes {
                                         reference,
                                         "write @ForeignKey(options = \"on delete cascade\")",
                                         "cascade"));
-        find("GeneratedValue").ifPresent(this::checkGenerated);
         return errors;
     }
 
@@ -135,14 +134,6 @@ final class UnappliedAttributes {
             if (!SqlOptions.fitForeignKey((String) Annotations.value(key, "options"))) {
                 error(key, "options", "write only on delete, on update, deferrable and match");
             }
-        }
-    }
-
-    private void checkGenerated(AnnotationMirror generated) {
-        var advice = "a generated column is an identity column: drop it";
-        refuse(generated, advice, "generator");
-        if (!Annotations.value(generated, "strategy").toString().matches("AUTO|IDENTITY")) {
-            error(generated, "strategy", advice);
         }
     }
 

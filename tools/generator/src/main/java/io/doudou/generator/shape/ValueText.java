@@ -3,6 +3,7 @@ package io.doudou.generator.shape;
 import io.doudou.contract.Attribute;
 import io.doudou.generator.model.Hints;
 import io.doudou.generator.model.Limit;
+import io.doudou.generator.model.ScalarKind;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.model.Wire;
@@ -34,7 +35,7 @@ final class ValueText {
             case Type.ArrayOf array -> "list<" + type(array.element()) + ">";
             case Type.SetOf set -> "set<" + type(set.element()) + ">";
             case Type.MapOf map ->
-                    (map.hasStringKeys() ? "map<" : "map-by-" + type(map.key()) + "<")
+                    (map.key().is(ScalarKind.STRING) ? "map<" : "map-by-" + type(map.key()) + "<")
                             + type(map.value())
                             + ">";
             case Type.ChangeOf change -> "change<" + type(change.value()) + ">";

@@ -162,7 +162,7 @@ final class CodecNames {
     /** A reference to the {@code Scalar} of a map's keys. */
     CodeBlock keys(Type.MapOf map) {
         return map.key() instanceof Type.Scalar scalar
-                ? CodeBlock.of("$T.$L", ModuleClasses.SCALAR, scalar.kind())
+                ? WrapperCode.scalar(scalar)
                 : codec((Type.EnumRef) map.key());
     }
 

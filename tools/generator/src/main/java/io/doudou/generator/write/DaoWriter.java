@@ -2,7 +2,6 @@ package io.doudou.generator.write;
 
 import com.palantir.javapoet.ClassName;
 import com.palantir.javapoet.CodeBlock;
-import com.palantir.javapoet.FieldSpec;
 import com.palantir.javapoet.MethodSpec;
 import com.palantir.javapoet.ParameterizedTypeName;
 import com.palantir.javapoet.TypeName;
@@ -19,22 +18,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import javax.lang.model.element.Modifier;
 
 /** Writes {@code BookDao}: how a record is read from a row and written to one. */
 final class DaoWriter {
-
-    /** SQL types that take any text; arrays of them do not. */
-    private static final Pattern TEXT =
-            Pattern.compile(
-                    "(?i)(national )?"
-                            + "(n?(var)?char(acter|_ignorecase)?|(tiny|medium|long|ci)?text)"
-                            + "\\b[^\\[]*");
-
-    /** Marks the text types that do not pad. */
-    private static final Pattern VARYING = Pattern.compile("(?i)var|text");
 
     private final Table table;
     private final CodecNames names;
@@ -43,6 +32,7 @@ final class DaoWriter {
     private final ClassName self;
     private final List<Table.Column> key;
     private final ColumnChecks checks;
+    private final ColumnCode columnCode;
 
     DaoWriter(Table table, CodecNames names) {
         this.table = table;
@@ -52,10 +42,11 @@ final class DaoWriter {
         this.self = types.generated("Dao");
         this.key = table.key();
         this.checks = new ColumnChecks(table);
+        this.columnCode = new ColumnCode(table, names, checks);
     }
 
     TypeSpec write(boolean isStrict) {
-        var columns = table.columns().stream().map(this::column).toList();
+        var columns = table.columns().stream().map(columnCode::field).toList();
         var type =
                 TypeSpec.classBuilder(self)
                         .addModifiers(Modifier.PUBLIC, Modifier.FINAL)
@@ -87,7 +78,7 @@ final class DaoWriter {
 
     /** Writes {@code OrderLinesDao} for a list of this owner, whose DAO alone uses it. */
     TypeSpec write(Table.Children list, JavaName owner) {
-        var columns = table.columns().stream().map(this::column).toList();
+        var columns = table.columns().stream().map(columnCode::field).toList();
         var ownerType = JavaTypes.className(owner);
         var type =
                 TypeSpec.classBuilder(self)
@@ -135,90 +126,12 @@ final class DaoWriter {
         return key.size() == 1 ? types.boxed(key.getFirst().use()) : self.nestedClass("Key");
     }
 
-    private FieldSpec column(Table.Column column) {
-        var type =
-                ParameterizedTypeName.get(ModuleClasses.COLUMN, types.boxed(column.use().value()));
-        var value = CodeBlock.builder();
-        value.add("$T.of($S, $L)", ModuleClasses.COLUMN, column.name(), columnType(column));
-        // In the order of the enum, so that the text is always the same.
-        for (var trait : Trait.values()) {
-            if (column.is(trait)) {
-                value.add(".$L()", method(trait));
-            }
-        }
-        if (mayAlterValues(column)) {
-            value.add(".readBack()");
-        }
-        var size = column.size();
-        if (size.length() > 0) {
-            value.add(".length($L)", size.length());
-        }
-        if (size.precision() > 0) {
-            value.add(".digits($L, $L)", size.precision(), size.scale());
-        }
-        value.add(checks.of(column));
-        return FieldSpec.builder(type, column.constant(), Modifier.STATIC, Modifier.FINAL)
-                .initializer(value.build())
-                .build();
-    }
-
-    /** Whether the column has an SQL type of its own that may round, pad or reformat a value. */
-    private static boolean mayAlterValues(Table.Column column) {
-        var sqlType = column.sql().type();
-        if (sqlType.isEmpty() || !(column.use().value().type() instanceof Type.Scalar scalar)) {
-            return false;
-        }
-        return switch (scalar.kind()) {
-            case BOOLEAN, BYTE, SHORT, INT, LONG, UUID -> false;
-            case STRING -> !isText(sqlType) || !VARYING.matcher(sqlType).find();
-            default -> true;
-        };
-    }
-
-    private static String method(Trait trait) {
-        return switch (trait) {
-            case KEY -> "key";
-            case GENERATED -> "generated";
-            case VERSION -> "version";
-            case NULLABLE -> "nullable";
-            case NOT_INSERTED -> "notInserted";
-            case NOT_UPDATED -> "notUpdated";
-            case UNIQUE -> "unique";
-        };
-    }
-
-    private CodeBlock columnType(Table.Column column) {
-        var use = column.use();
-        var value = use.value();
-        var factory = ModuleClasses.COLUMN_TYPES;
-        return switch (value.type()) {
-            case Type.Scalar scalar when hasConstantType(column) ->
-                    CodeBlock.of("$T.$L", factory, scalar.kind().name());
-            case Type.Scalar _ -> CodeBlock.of("$T.text($S)", factory, column.sql().type());
-            case Type.EnumRef _ -> CodeBlock.of("$T.ofEnum($T.class)", factory, types.of(value));
-            default -> {
-                var type = types.boxed(value);
-                var raw = type instanceof ParameterizedTypeName generic ? generic.rawType() : type;
-                var codec = names.codec(CodecNames.body(use));
-                yield CodeBlock.of("$T.json($T.class, $L)", factory, raw, codec);
-            }
-        };
-    }
-
-    /** Whether {@code ColumnTypes} has a constant for it. */
-    private static boolean hasConstantType(Table.Column column) {
-        return column.use().value().type() instanceof Type.Scalar scalar
-                && (scalar.kind() != ScalarKind.STRING || isText(column.sql().type()));
-    }
-
-    /** Whether a column of that SQL type takes any text; so does one without a type of its own. */
-    private static boolean isText(String sqlType) {
-        return sqlType.isEmpty() || TEXT.matcher(sqlType).matches();
-    }
-
     private CodeBlock constants() {
-        return table.columns().stream()
-                .map(column -> CodeBlock.of("$L", column.constant()))
+        return constants(table.columns().stream());
+    }
+
+    private static CodeBlock constants(Stream<Table.Column> columns) {
+        return columns.map(column -> CodeBlock.of("$L", column.constant()))
                 .collect(CodeBlock.joining(", "));
     }
 
@@ -251,7 +164,8 @@ final class DaoWriter {
         return override("read", record)
                 .addParameter(ModuleClasses.ROW, "row")
                 .addException(SQLException.class)
-                .addStatement("return $L", create(table.javaName(), parts, this::read))
+                .addStatement(
+                        "return $L", create(table.javaName(), parts, part -> read(part, "row")))
                 .build();
     }
 
@@ -262,37 +176,55 @@ final class DaoWriter {
         return names.links().instance(type, values);
     }
 
-    private CodeBlock read(Table.Part part) {
+    private CodeBlock read(Table.Part part, String row) {
         return switch (part) {
-            case Table.Embedded embedded ->
-                    create(embedded.javaName(), embedded.parts(), this::read);
-            case Table.Column column -> read(column);
+            case Table.Embedded embedded -> read(embedded, row);
+            case Table.Column column -> read(column, row);
             case Table.Children list ->
                     CodeBlock.of("row.children($L)", ChildrenCode.mapping(list));
         };
     }
 
-    private CodeBlock read(Table.Column column) {
+    private CodeBlock read(Table.Embedded embedded, String row) {
+        if (embedded.presence() == Table.Presence.ALWAYS) {
+            return create(embedded.javaName(), embedded.parts(), part -> read(part, row));
+        }
+        var inner = row + "Part";
+        var value =
+                CodeBlock.of(
+                        "$L.embedded($L -> $L, $L)",
+                        row,
+                        inner,
+                        create(embedded.javaName(), embedded.parts(), part -> read(part, inner)),
+                        constants(Table.columns(embedded.parts())));
+        return embedded.presence() == Table.Presence.OPTIONAL
+                ? CodeBlock.of("$T.ofNullable($L)", Optional.class, value)
+                : value;
+    }
+
+    private CodeBlock read(Table.Column column, String row) {
         var type = column.use().type();
         if (type instanceof Type.Scalar scalar
                 && scalar.primitive()
                 && scalar.kind() != ScalarKind.CHAR) {
             var kind = scalar.kind().name();
             return CodeBlock.of(
-                    "row.get$L$L($L)",
+                    "$L.get$L$L($L)",
+                    row,
                     kind.charAt(0),
                     kind.substring(1).toLowerCase(Locale.ROOT),
                     column.constant());
         }
         // A constant column type lets the JIT inline the read.
         var cell =
-                hasConstantType(column)
-                        ? CodeBlock.of("$L, $L", column.constant(), columnType(column))
+                ColumnCode.hasConstantType(column)
+                        ? CodeBlock.of("$L, $L", column.constant(), columnCode.columnType(column))
                         : CodeBlock.of("$L", column.constant());
         if (type instanceof Type.OptionalOf optional) {
-            return optional(optional, CodeBlock.of("row.orNull($L)", cell));
+            return optional(optional, CodeBlock.of("$L.orNull($L)", row, cell));
         }
-        return CodeBlock.of(column.is(Trait.NULLABLE) ? "row.orNull($L)" : "row.get($L)", cell);
+        boolean isNullable = column.is(Trait.NULLABLE) && column.use().nullable();
+        return CodeBlock.of(isNullable ? "$L.orNull($L)" : "$L.get($L)", row, cell);
     }
 
     /** Evaluates {@code cell} only once, because each read moves on to the next column. */
@@ -312,24 +244,60 @@ final class DaoWriter {
                         .addParameter(record, "row")
                         .addParameter(ModuleClasses.CELLS, "cells")
                         .addException(SQLException.class);
-        addCells(method, CodeBlock.of("row"), parts);
+        addCells(method, CodeBlock.of("row"), parts, CodeBlock.of(""));
         return method.build();
     }
 
-    private static void addCells(
-            MethodSpec.Builder method, CodeBlock owner, List<Table.Part> parts) {
+    /**
+     * @param absent begins a conditional expression if an embedded record may be absent
+     */
+    private void addCells(
+            MethodSpec.Builder method, CodeBlock owner, List<Table.Part> parts, CodeBlock absent) {
         for (var part : parts) {
             var value = CodeBlock.of("$L.$L()", owner, part.component());
             switch (part) {
                 case Table.Children _ -> {}
-                case Table.Embedded embedded -> addCells(method, value, embedded.parts());
+                case Table.Embedded embedded -> {
+                    switch (embedded.presence()) {
+                        case ALWAYS -> addCells(method, value, embedded.parts(), absent);
+                        case NULLABLE ->
+                                addCells(
+                                        method,
+                                        value,
+                                        embedded.parts(),
+                                        CodeBlock.of("$L$L == null ? null : ", absent, value));
+                        case OPTIONAL ->
+                                addCells(
+                                        method,
+                                        CodeBlock.of("$L.get()", value),
+                                        embedded.parts(),
+                                        CodeBlock.of("$L$L.isEmpty() ? null : ", absent, value));
+                    }
+                }
                 case Table.Column column ->
                         method.addStatement(
-                                "cells.set($L, $L)",
+                                "cells.set($L, $L$L)",
                                 column.constant(),
-                                Optionals.orNull(column.use(), value));
+                                absent,
+                                cell(column, value, !absent.isEmpty()));
             }
         }
+    }
+
+    private CodeBlock cell(Table.Column column, CodeBlock value, boolean mayBeAbsent) {
+        var use = column.use();
+        boolean isFilled =
+                column.is(Trait.CREATED_AT)
+                        || column.is(Trait.CHANGED_AT)
+                        || column.is(Trait.RANDOM);
+        if (mayBeAbsent && !use.nullable() && !isFilled) {
+            return CodeBlock.of(
+                    "$T.required($L, $L)", ModuleClasses.CELLS, column.constant(), value);
+        }
+        // An int or long would choose a method of Cells that knows no converter.
+        return use.type().isWrapped() && types.of(use).isBoxedPrimitive()
+                ? CodeBlock.of("($T) $L", types.of(use), value)
+                : Optionals.orNull(use, value);
     }
 
     private MethodSpec key() {
@@ -376,7 +344,9 @@ final class DaoWriter {
         return override("hasKey", TypeName.BOOLEAN)
                 .addParameter(record, "row")
                 .addStatement(
-                        isPrimitive ? "return $1L != 0" : "return $1L != null && $1L != 0", value)
+                        "return $L$L != 0",
+                        isPrimitive ? "" : CodeBlock.of("$L != null && ", value),
+                        WrapperCode.unwrapped(column.use().type(), value))
                 .build();
     }
 

@@ -41,7 +41,32 @@ final class EmptyValues {
             return zero(scalar.kind());
         }
         boolean isOmitted = !component.required() && !use.nullable();
-        return isOmitted ? value(use.type(), service) : CodeBlock.of("null");
+        return isOmitted && !use.type().isWrapped()
+                ? value(use.type(), service)
+                : CodeBlock.of("null");
+    }
+
+    /**
+     * Gives an omitted value type its zero. That waits until the end, because it may be refused.
+     */
+    static CodeBlock wrappedZero(Component component, String local) {
+        var use = component.use();
+        if (!(use.type() instanceof Type.Scalar scalar && scalar.isWrapped())
+                || component.required()
+                || use.nullable()
+                || component.hints().defaultValue().isPresent()) {
+            return CodeBlock.of("");
+        }
+        var zero =
+                CodeBlock.of(
+                        "$L.parse($S)",
+                        WrapperCode.scalar(scalar.upTo(0)),
+                        scalar.kind() == ScalarKind.STRING ? "" : "0");
+        return CodeBlock.builder()
+                .beginControlFlow("if ($L == null)", local)
+                .addStatement("$L = $L", local, WrapperCode.read(scalar, zero))
+                .endControlFlow()
+                .build();
     }
 
     /** The condition under which a component that may be omitted is written. */
@@ -61,17 +86,18 @@ final class EmptyValues {
                     CodeBlock.of("$L.number() != 0", value);
             case Type.EnumRef reference ->
                     CodeBlock.of("!$L.equals($L)", value, first(service.declaration(reference)));
-            case Type.Scalar scalar -> isNotZero(scalar.kind(), value);
+            case Type.Scalar scalar ->
+                    isNotZero(scalar.kind(), WrapperCode.unwrapped(scalar, value));
             default -> CodeBlock.of("!$L.isEmpty()", value);
         };
     }
 
     private static CodeBlock defaultValue(String text, Type type, CodecNames names) {
         return switch (type) {
-            case Type.Scalar scalar when scalar.kind() == ScalarKind.STRING ->
+            case Type.Scalar scalar when scalar.isPlain(ScalarKind.STRING) ->
                     CodeBlock.of("$S", text);
             case Type.Scalar scalar ->
-                    CodeBlock.of("$T.$L.parse($S)", ModuleClasses.SCALAR, scalar.kind(), text);
+                    CodeBlock.of("$L.parse($S)", WrapperCode.scalar(scalar), text);
             case Type.EnumRef reference ->
                     CodeBlock.of("$L.parse($S)", names.codec(reference), text);
             default -> throw new IllegalArgumentException("no default of " + type);

@@ -31,8 +31,13 @@ final class FlatValues {
     CodeBlock scalar(TypeUse use) {
         return switch (use.element().orElse(use.value()).type()) {
             case Type.Scalar scalar when isInPlainDigits(scalar) ->
-                    CodeBlock.of("$1T.inPlainDigits($1T.$2L)", ModuleClasses.SCALAR, scalar.kind());
-            case Type.Scalar scalar -> CodeBlock.of("$T.$L", ModuleClasses.SCALAR, scalar.kind());
+                    WrapperCode.scalar(
+                            scalar,
+                            CodeBlock.of(
+                                    "$1T.inPlainDigits($1T.$2L)",
+                                    ModuleClasses.SCALAR,
+                                    scalar.kind()));
+            case Type.Scalar scalar -> WrapperCode.scalar(scalar);
             case Type.EnumRef ref -> names.codec(ref);
             case Type type -> throw new IllegalArgumentException("not flat: " + type);
         };

@@ -112,7 +112,10 @@ final class JavaTypes {
         };
     }
 
-    private static TypeName scalar(Type.Scalar scalar) {
+    static TypeName scalar(Type.Scalar scalar) {
+        if (scalar.isWrapped()) {
+            return WrapperCode.type(scalar.wrappers().getLast());
+        }
         if (scalar.kind() == ScalarKind.BYTES) {
             return ArrayTypeName.of(TypeName.BYTE);
         }

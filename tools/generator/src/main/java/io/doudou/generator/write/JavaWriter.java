@@ -120,6 +120,12 @@ public final class JavaWriter {
         return files;
     }
 
+    /** Generates the class of a {@code @JsonRecord}. */
+    public SourceText writeJson(Service contract) {
+        var names = new CodecNames(contract);
+        return file(contract, names, new JsonRecordWriter(contract, names).write());
+    }
+
     /** Generates the builder of a {@code @Buildable} record. */
     public SourceText writeBuilder(TypeElement record) {
         var packageName = ClassName.get(record).packageName();

@@ -44,15 +44,13 @@ final class LimitCode {
                         true,
                         value,
                         CodeBlock.of(
-                                "$L.problems($L::isValid, $L)",
-                                rule(custom),
-                                validator(custom),
-                                message))
+                                "$L.problems($L, $L)", rule(custom), test(custom, type), message))
                 : new CheckCode(false, condition(constraint.limit(), type, value), message);
     }
 
     /** The condition under which {@code value} keeps within the limit. */
-    CodeBlock condition(Limit limit, Type type, CodeBlock value) {
+    CodeBlock condition(Limit limit, Type type, CodeBlock given) {
+        var value = WrapperCode.unwrapped(type, given);
         return switch (limit) {
             case Limit.AtLeast least ->
                     compare(value, type, least.inclusive() ? ">=" : ">", least.bound());
@@ -68,17 +66,12 @@ final class LimitCode {
             case Limit.Distinct _ ->
                     CodeBlock.of("new $T<>($L).size() == $L.size()", HashSet.class, value, value);
             case Limit.PastOrFuture moment -> moment(moment, type, value);
-            case Limit.NotNullLimit _ -> CodeBlock.of("$L != null", value);
+            case Limit.NotNullLimit _ -> CodeBlock.of("$L != null", given);
             case Limit.CustomLimit custom ->
-                    CodeBlock.of(
-                            "$L.holds($L, $L::isValid)", rule(custom), value, validator(custom));
+                    CodeBlock.of("$L.holds($L, $L)", rule(custom), given, test(custom, type));
             case Limit.IfNull(var custom) ->
-                    CodeBlock.of(
-                            "$L.holdsIfNull($L, $L::isValid)",
-                            rule(custom),
-                            value,
-                            validator(custom));
-            case Limit.Composed composed -> composed(composed, type, value);
+                    CodeBlock.of("$L.holdsIfNull($L, $L)", rule(custom), given, test(custom, type));
+            case Limit.Composed composed -> composed(composed, type, given);
             case Limit.Absent _ -> CodeBlock.of("$T.isNull($L)", Objects.class, value);
             case Limit.Url url ->
                     CodeBlock.of(
@@ -203,6 +196,20 @@ final class LimitCode {
             case Type.ArrayOf _ -> CodeBlock.of("$L.length", value);
             default -> CodeBlock.of("$L.size()", value);
         };
+    }
+
+    /** The validator's test as a function of the type, which may stand for the validated one. */
+    private CodeBlock test(Limit.CustomLimit custom, Type type) {
+        if (!(type instanceof Type.Scalar scalar)
+                || scalar.wrappers().size() == custom.wrappers()) {
+            return CodeBlock.of("$L::isValid", validator(custom));
+        }
+        return CodeBlock.of(
+                "($T value_, $T context_) -> $L.isValid(value_ == null ? null : $L, context_)",
+                JavaTypes.scalar(scalar),
+                ModuleClasses.VALIDATOR_CONTEXT,
+                validator(custom),
+                WrapperCode.unwrapped(type, CodeBlock.of("value_"), custom.wrappers()));
     }
 
     /** One validator instance for each distinct annotation. */

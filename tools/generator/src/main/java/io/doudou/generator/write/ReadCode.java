@@ -64,7 +64,7 @@ final class ReadCode {
 
     /** Whether a method of {@code JsonReader} alone reads it. */
     private static boolean isDirect(Type.Scalar scalar) {
-        return !ModuleClasses.isText(scalar.kind()) && !scalar.quoted();
+        return !ModuleClasses.isText(scalar.kind()) && !scalar.quoted() && !scalar.isWrapped();
     }
 
     /** An expression that reads a value from {@code in}; constraints are checked afterwards. */
@@ -141,7 +141,8 @@ final class ReadCode {
 
     /** Whether a wrong value is read as null. */
     private static boolean mayFail(Type type) {
-        return type instanceof Type.Scalar scalar && ModuleClasses.isText(scalar.kind());
+        return type instanceof Type.Scalar scalar
+                && (ModuleClasses.isText(scalar.kind()) || scalar.isWrapped());
     }
 
     private String method(TypeUse use) {
@@ -153,6 +154,8 @@ final class ReadCode {
 
     private CodeBlock present(Type type, CodeBlock reader) {
         return switch (type) {
+            case Type.Scalar scalar when scalar.isWrapped() ->
+                    WrapperCode.read(scalar, present(scalar.upTo(0), reader));
             case Type.Scalar scalar ->
                     ModuleClasses.isText(scalar.kind())
                             ? CodeBlock.of("in.scalar($T.$L)", ModuleClasses.SCALAR, scalar.kind())
@@ -174,7 +177,13 @@ final class ReadCode {
             case Type.SetOf set -> CodeBlock.of("$L.set($L)", reader, function(set.element()));
             case Type.ArrayOf array -> array(array, reader);
             case Type.MapOf map when !map.hasStringKeys() ->
-                    CodeBlock.of("$L.map($L, $L)", reader, names.keys(map), function(map.value()));
+                    withKeyChecks(
+                            map.key(),
+                            CodeBlock.of(
+                                    "$L.map($L, $L)",
+                                    reader,
+                                    names.keys(map),
+                                    function(map.value())));
             case Type.MapOf map -> CodeBlock.of("$L.map($L)", reader, function(map.value()));
             case Type.OptionalOf optional -> optional(optional);
             case Type.ChangeOf change -> change(change.value());
@@ -184,6 +193,24 @@ final class ReadCode {
             case Type.StreamOf _, Type.Raw _, Type.Upload _, Type.Download _, Type.Nothing _ ->
                     throw new IllegalArgumentException("not JSON: " + type);
         };
+    }
+
+    /** The keys of a map have no constraints but those of their value type. */
+    private CodeBlock withKeyChecks(Type key, CodeBlock map) {
+        var code = map;
+        if (key instanceof Type.Scalar scalar && scalar.isWrapped()) {
+            for (var constraint : scalar.wrappers().getLast().constraints()) {
+                code =
+                        CodeBlock.of(
+                                "$T.checkKeys(in, $L, ($T key_) -> $L, $S)",
+                                WrapperCode.VALUE_TYPES,
+                                code,
+                                types.of(key),
+                                limits.condition(constraint.limit(), key, CodeBlock.of("key_")),
+                                constraint.message());
+            }
+        }
+        return code;
     }
 
     private CodeBlock array(Type.ArrayOf array, CodeBlock reader) {

@@ -54,7 +54,11 @@ final class ReadRecord {
         if (keepsUnknownFields()) {
             code.addStatement("object.keepUnknownFields()");
         }
-        return code.add(fields()).add(discardReadOnly()).add(result()).build();
+        code.add(fields()).add(discardReadOnly());
+        for (int i = 0; i < locals.size(); i++) {
+            code.add(EmptyValues.wrappedZero(record.components().get(i), locals.get(i)));
+        }
+        return code.add(result()).build();
     }
 
     private boolean keepsUnknownFields() {

@@ -140,9 +140,12 @@ final class SchemaWriter {
 
     /** In words, because OpenAPI 3.0 has no schema for names. */
     private static String keys(Type.MapOf map) {
-        return map.hasStringKeys()
+        return map.key().is(ScalarKind.STRING)
                 ? ""
-                : "The keys are of the type " + TypeUse.of(map.key()).label() + ".";
+                : "The keys are of the type "
+                        + TypeUse.of(map.key() instanceof Type.Scalar key ? key.upTo(0) : map.key())
+                                .label()
+                        + ".";
     }
 
     private Json.Members ofEntries(TypeUse value, TypeUse use, String doc) {

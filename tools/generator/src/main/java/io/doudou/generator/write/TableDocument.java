@@ -67,6 +67,12 @@ public final class TableDocument {
         if (column.is(Trait.GENERATED)) {
             member.put("generated", true);
         }
+        column.sequence()
+                .ifPresent(
+                        it ->
+                                member.put("sequence", it.name())
+                                        .put("start", it.start())
+                                        .put("increment", it.increment()));
         if (column.is(Trait.NULLABLE)) {
             member.put("nullable", true);
         }

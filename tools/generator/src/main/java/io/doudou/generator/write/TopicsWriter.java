@@ -190,6 +190,13 @@ final class TopicsWriter {
     }
 
     private CodeBlock key(Topics.Topic topic) {
+        if (topic.wrappedKey().isPresent()) {
+            var key = CodeBlock.of("event.$L()", topic.key());
+            return CodeBlock.of(
+                    ", event -> $L == null ? null : $L",
+                    key,
+                    WrapperCode.unwrapped(topic.wrappedKey().get(), key));
+        }
         return topic.key().isEmpty()
                 ? CodeBlock.of("")
                 : CodeBlock.of(", $T::$L", eventType(topic), topic.key());

@@ -14,6 +14,7 @@ final class Vectors {
                 && !element.isChecked()
                 && element.type() instanceof Type.Scalar scalar
                 && !scalar.quoted()
+                && !scalar.isWrapped()
                 && (scalar.kind() == ScalarKind.FLOAT || scalar.kind() == ScalarKind.DOUBLE);
     }
 

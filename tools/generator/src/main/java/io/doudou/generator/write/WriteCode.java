@@ -70,6 +70,7 @@ final class WriteCode {
                 && use.type() instanceof Type.Scalar scalar
                 && !ModuleClasses.isText(scalar.kind())
                 && !scalar.quoted()
+                && !scalar.isWrapped()
                 && scalar.kind() != ScalarKind.CHAR;
     }
 
@@ -94,6 +95,8 @@ final class WriteCode {
 
     private CodeBlock present(Type type, CodeBlock value) {
         return switch (type) {
+            case Type.Scalar scalar when scalar.isWrapped() ->
+                    present(scalar.upTo(0), WrapperCode.unwrapped(scalar, value));
             case Type.Scalar scalar when scalar.quoted() -> CodeBlock.of("out.quoted($L)", value);
             case Type.Scalar scalar -> scalar(scalar.kind(), value);
             case Type.EnumRef ref ->

@@ -1,0 +1,54 @@
+package io.doudou.data;
+
+import io.doudou.service.ValueType;
+
+import org.jooq.Field;
+import org.jooq.exception.MappingException;
+import org.jooq.impl.QOM;
+import org.jspecify.annotations.Nullable;
+
+import java.util.Optional;
+
+/** Looks through value types and converters, for the code that sees only jOOQ's fields and rows. */
+final class PlainValues {
+
+    private PlainValues() {}
+
+    /** The class of the values that those of a field stand for. */
+    static Class<?> type(Field<?> field) {
+        var type = field.getType();
+        return type.getName().startsWith("java.")
+                ? type
+                : declaration(field)
+                        .<Class<?>>map(it -> it.type().plain().jooq().getType())
+                        .orElse(type);
+    }
+
+    /** The value that one of a field stands for. */
+    static @Nullable Object of(Field<?> field, @Nullable Object value) {
+        return value == null || value.getClass().getName().startsWith("java.")
+                ? value
+                : declaration(field).map(it -> it.plain(value)).orElse(value);
+    }
+
+    private static Optional<Column<?>> declaration(Field<?> field) {
+        return field instanceof QOM.FieldAlias<?> alias
+                ? declaration(alias.$aliased())
+                : new QueryColumn(0, field, field.getName()).declaration();
+    }
+
+    static boolean isValueType(Class<?> type) {
+        return type.isRecord() && type.isAnnotationPresent(ValueType.class);
+    }
+
+    /** The one component of a value type's instance. */
+    static @Nullable Object component(Object value) {
+        var accessor = value.getClass().getRecordComponents()[0].getAccessor();
+        try {
+            accessor.trySetAccessible();
+            return accessor.invoke(value);
+        } catch (ReflectiveOperationException failure) {
+            throw new MappingException("cannot read " + value.getClass().getName(), failure);
+        }
+    }
+}

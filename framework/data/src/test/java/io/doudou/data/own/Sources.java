@@ -1,0 +1,165 @@
+package io.doudou.data.own;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.doudou.generator.DoudouProcessor;
+
+import org.eclipse.jdt.internal.compiler.tool.EclipseCompiler;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+import javax.tools.Diagnostic;
+import javax.tools.DiagnosticCollector;
+import javax.tools.JavaCompiler;
+import javax.tools.JavaFileObject;
+import javax.tools.ToolProvider;
+
+/** Compiles sources with the generator, by javac or by the compiler of Eclipse and VS Code. */
+record Sources(List<String> problems, ClassLoader loader) {
+
+    private static final String IMPORTS =
+            """
+            import io.doudou.data.ChangedAt;
+            import io.doudou.data.CreatedAt;
+            import io.doudou.service.*;
+            import jakarta.persistence.*;
+            import jakarta.validation.constraints.*;
+            import java.math.*;
+            import java.net.URI;
+            import java.time.*;
+            import java.util.*;
+            import org.jspecify.annotations.Nullable;
+            """;
+
+    /**
+     * @param files by the qualified names of their types, without package and imports
+     */
+    static Sources compile(boolean isEclipse, Map<String, String> files, String... options) {
+        try {
+            var folder = Files.createTempDirectory(Path.of("target"), "own-types").toAbsolutePath();
+            var paths = new ArrayList<Path>();
+            for (var file : files.entrySet()) {
+                paths.add(write(folder, file.getKey(), file.getValue()));
+            }
+            var problems =
+                    run(
+                            isEclipse
+                                    ? new EclipseCompiler()
+                                    : ToolProvider.getSystemJavaCompiler(),
+                            paths,
+                            folder,
+                            options);
+            return new Sources(
+                    problems,
+                    new URLClassLoader(
+                            new URL[] {folder.toUri().toURL()}, Sources.class.getClassLoader()));
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
+    }
+
+    private static Path write(Path folder, String name, String text) throws IOException {
+        var path = folder.resolve(name.replace('.', '/') + ".java");
+        Files.createDirectories(path.getParent());
+        var head = "package %s;\n".formatted(name.substring(0, name.lastIndexOf('.')));
+        return Files.writeString(
+                path, name.endsWith("package-info") ? text + head : head + IMPORTS + text);
+    }
+
+    private static List<String> run(
+            JavaCompiler compiler, List<Path> paths, Path folder, String... options)
+            throws IOException {
+        var diagnostics = new DiagnosticCollector<JavaFileObject>();
+        var arguments =
+                new ArrayList<>(
+                        List.of(
+                                "--release",
+                                "25",
+                                "-d",
+                                folder.toString(),
+                                "-s",
+                                folder.toString()));
+        arguments.addAll(List.of("-classpath", System.getProperty("java.class.path")));
+        arguments.add(
+                compiler instanceof EclipseCompiler
+                        ? "-warn:-serial,warningToken,unusedImport"
+                        : "-Xlint:all,-serial,-processing,-path");
+        arguments.addAll(
+                List.of(options.length == 0 ? new String[] {"-Adoudou.defaults=0.5.0"} : options));
+        try (var manager = compiler.getStandardFileManager(null, Locale.ENGLISH, UTF_8)) {
+            var task =
+                    compiler.getTask(
+                            Writer.nullWriter(),
+                            manager,
+                            diagnostics,
+                            arguments,
+                            null,
+                            manager.getJavaFileObjectsFromPaths(paths));
+            task.setProcessors(List.of(new DoudouProcessor()));
+            task.call();
+        }
+        return diagnostics.getDiagnostics().stream()
+                .filter(it -> it.getKind() != Diagnostic.Kind.NOTE)
+                .map(
+                        it ->
+                                "%s %s:%s %s"
+                                        .formatted(
+                                                it.getKind(),
+                                                it.getSource() == null
+                                                        ? ""
+                                                        : Path.of(it.getSource().getName())
+                                                                .getFileName(),
+                                                it.getLineNumber(),
+                                                it.getMessage(Locale.ENGLISH)))
+                .toList();
+    }
+
+    Class<?> type(String name) throws ClassNotFoundException {
+        return loader.loadClass(name);
+    }
+
+    /** Calls the public method of this name that takes these arguments; a class has static ones. */
+    static Object call(Object target, String name, Object... arguments) throws Exception {
+        var type = target instanceof Class<?> named ? named : target.getClass();
+        for (var method : type.getMethods()) {
+            if (method.getName().equals(name)
+                    && method.getParameterCount() == arguments.length
+                    && takesFirst(method, arguments)) {
+                try {
+                    return method.invoke(target, arguments);
+                } catch (InvocationTargetException failed) {
+                    throw failed.getCause() instanceof Exception cause ? cause : failed;
+                }
+            }
+        }
+        throw new NoSuchMethodException(type + "." + name);
+    }
+
+    private static boolean takesFirst(Method method, Object... arguments) {
+        return arguments.length == 0
+                || method.getParameterTypes()[0].isPrimitive()
+                || method.getParameterTypes()[0].isInstance(arguments[0]);
+    }
+
+    Object record(String name, Object... components) throws ReflectiveOperationException {
+        return type(name).getConstructors()[0].newInstance(components);
+    }
+
+    String resource(String name) throws IOException {
+        try (var in = loader.getResourceAsStream(name)) {
+            return new String(in.readAllBytes(), UTF_8);
+        }
+    }
+}

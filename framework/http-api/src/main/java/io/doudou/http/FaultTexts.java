@@ -1,0 +1,99 @@
+package io.doudou.http;
+
+import io.doudou.api.Internal;
+import io.doudou.fault.Fault;
+import io.doudou.fault.Problem;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Words faults and their problems as the bundle {@code ValidationMessages} does for a caller's
+ * languages. The key of a fault is its code; that of a problem is its English text, or one of
+ * {@link ProblemKeys}. Thread-safe.
+ */
+@Internal
+public final class FaultTexts {
+
+    private static final Pattern PLACEHOLDER = Pattern.compile("\\$?\\{([^{}]+)}");
+
+    private final MessageBundles bundles;
+    private final String languages;
+
+    private FaultTexts(MessageBundles bundles, String languages) {
+        this.bundles = bundles;
+        this.languages = languages;
+    }
+
+    /** The texts of the program that the current thread starts. */
+    public static FaultTexts ofProgram() {
+        var loader =
+                Objects.requireNonNullElse(
+                        Thread.currentThread().getContextClassLoader(),
+                        FaultTexts.class.getClassLoader());
+        return new FaultTexts(
+                new MessageBundles(file -> loader.getResourceAsStream(file.substring(1))), "");
+    }
+
+    /** The texts for a request with these headers. */
+    public FaultTexts forCaller(Headers headers) {
+        return new FaultTexts(bundles, headers.first("Accept-Language").orElse(""));
+    }
+
+    /** The fault with all texts that the bundle has. */
+    public Fault of(Fault fault) {
+        var files = bundles.of(languages);
+        if (files.isEmpty()) {
+            return fault;
+        }
+        var detail =
+                first(
+                        files,
+                        file ->
+                                text(file, fault.code())
+                                        .flatMap(it -> filled(it, fault.attributes())));
+        var worded = new Fault(fault.status(), fault.code(), detail.orElse(fault.detail()));
+        for (var attribute : fault.attributes().entrySet()) {
+            worded = worded.with(attribute.getKey(), attribute.getValue());
+        }
+        return worded.withBody(fault.body())
+                .withProblems(fault.problems().stream().map(it -> of(it, files)).toList());
+    }
+
+    private static Problem of(Problem problem, List<Properties> files) {
+        var english = problem.detail();
+        return first(
+                        files,
+                        file -> text(file, english).or(() -> ProblemKeys.translate(english, file)))
+                .map(detail -> new Problem(problem.name(), detail))
+                .orElse(problem);
+    }
+
+    private static Optional<String> first(
+            List<Properties> files, Function<Properties, Optional<String>> find) {
+        return files.stream().flatMap(file -> find.apply(file).stream()).findFirst();
+    }
+
+    private static Optional<String> text(Properties file, String key) {
+        return Optional.ofNullable(file.getProperty(key));
+    }
+
+    /** Empty if the text names a value that is not known, or has an expression. */
+    static Optional<String> filled(String text, Map<String, String> values) {
+        var placeholders = PLACEHOLDER.matcher(text);
+        if (placeholders
+                .results()
+                .anyMatch(it -> it.group().startsWith("$") || !values.containsKey(it.group(1)))) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                placeholders.replaceAll(
+                        it -> Matcher.quoteReplacement(values.getOrDefault(it.group(1), ""))));
+    }
+}
