@@ -58,6 +58,11 @@
     <!-- endregion -->
     <dependency>
       <groupId>io.doudou</groupId>
+      <artifactId>doudou-security</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
       <artifactId>doudou-testkit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -1,5 +1,6 @@
 package shop.accounts;
 
+import io.doudou.service.Delete;
 import io.doudou.service.Post;
 import io.doudou.service.Public;
 import io.doudou.service.Service;
@@ -31,4 +32,16 @@ public interface Accounts {
     @PermitAll
     @Post("/login")
     Login logIn(Credentials credentials);
+
+    /** Logs a browser in: it gets the token in a cookie that scripts cannot read. */
+    @Public
+    @PermitAll
+    @Post("/session")
+    void beginSession(Credentials credentials);
+
+    /** Logs a browser out. */
+    @Public
+    @PermitAll
+    @Delete("/session")
+    void endSession();
 }

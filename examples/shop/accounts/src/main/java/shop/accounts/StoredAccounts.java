@@ -2,6 +2,7 @@ package shop.accounts;
 
 import io.doudou.call.Caller;
 import io.doudou.security.Passwords;
+import io.doudou.security.TokenCookie;
 import io.doudou.security.TokenSigner;
 
 import java.time.Duration;
@@ -34,5 +35,15 @@ final class StoredAccounts implements Accounts {
         // For @RolesAllowed, add the user's roles: caller.withRoles("admin")
         var caller = Caller.named(account.orElseThrow().name());
         return new Login(tokens.sign(caller, TOKEN_LIFETIME));
+    }
+
+    @Override
+    public void beginSession(Credentials given) {
+        TokenCookie.set(logIn(given).token());
+    }
+
+    @Override
+    public void endSession() {
+        TokenCookie.clear();
     }
 }

@@ -1,5 +1,6 @@
 package io.doudou.app;
 
+import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
 import io.doudou.http.AccessOptions;
@@ -162,6 +163,11 @@ final class CallCredentials implements CallFilter {
         if (actsAsProgram(caller, service)) {
             identify(attempt);
         }
+        if (!isThirdParty(service)) {
+            Attribution.of(CallScope.current())
+                    .sentTenant()
+                    .ifPresent(tenant -> attempt.header(Attribution.TENANT_HEADER, tenant.id()));
+        }
         switch (credential(caller, service)) {
             case OF_SERVICE -> withServiceLogin(attempt, next);
             case OF_CALLER -> {
@@ -202,7 +208,7 @@ final class CallCredentials implements CallFilter {
     void identify(Attempt attempt) {
         var own = identities;
         var service = attempt.service();
-        if (own != null && (!hasAddress(service) || AccessOptions.forwardsTo(service, settings))) {
+        if (own != null && !isThirdParty(service)) {
             own.tokenFor(service)
                     .ifPresent(token -> attempt.header(ServiceIdentities.HEADER, token));
         }
@@ -227,6 +233,10 @@ final class CallCredentials implements CallFilter {
             return Credential.OF_CALLER;
         }
         return actsAsProgram(caller, service) ? Credential.OF_PROGRAM : Credential.NONE;
+    }
+
+    private boolean isThirdParty(String service) {
+        return hasAddress(service) && !AccessOptions.forwardsTo(service, settings);
     }
 
     private boolean hasAddress(String service) {

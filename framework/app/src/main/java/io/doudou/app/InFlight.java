@@ -14,13 +14,14 @@ final class InFlight implements Filter {
 
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition idle = lock.newCondition();
+    private final ReplacedStreams streams = new ReplacedStreams();
     private int requests; // guarded by the lock
 
     @Override
     public Response filter(Request request, Handler next) throws Exception {
         add(1);
         try {
-            return next.handle(request);
+            return streams.watch(next.handle(request));
         } finally {
             add(-1);
         }
@@ -36,6 +37,11 @@ final class InFlight implements Filter {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Ends the responses that still stream values. */
+    void endStreams() {
+        streams.end();
     }
 
     /** Waits until no request runs; false on timeout. */

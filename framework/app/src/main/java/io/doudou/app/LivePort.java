@@ -298,6 +298,8 @@ public final class LivePort implements AutoCloseable {
         }
 
         @Override
-        public void close() {}
+        public void close() {
+            running.endStreams();
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.doudou.app;
 
+import io.doudou.call.Attribution;
+import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
 import io.doudou.http.Attempt;
 import io.doudou.http.Outgoing;
@@ -71,6 +73,8 @@ record NeighbourClient(
                 caller.isKnown() && (hasTestToken || !credentials.hasLogin())
                         ? caller
                         : Caller.UNKNOWN;
-        return seen.call(() -> target.send(request.withHeaders(headers), limit, shape));
+        return Attribution.of(seen)
+                .in(CallScope.current().with(seen))
+                .call(() -> target.send(request.withHeaders(headers), limit, shape));
     }
 }

@@ -2,6 +2,7 @@ package io.doudou.broker;
 
 import io.doudou.api.Api;
 import io.doudou.api.Experimental;
+import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 import io.doudou.call.RecordedStep;
 
@@ -270,10 +271,16 @@ public final class Message {
      */
     public Message sentIn(CallScope scope) {
         var isNew = EventId.isDue(this, source.isStored());
-        if (!isNew && scope.equals(CallScope.NONE) && RecordedStep.of(scope) == null) {
+        // A stored message keeps its tenant, or its lack of one, in whichever work it is passed on.
+        var attribution = source.isStored() ? Map.<String, String>of() : Attribution.headers(scope);
+        if (!isNew
+                && attribution.isEmpty()
+                && scope.equals(CallScope.NONE)
+                && RecordedStep.of(scope) == null) {
             return ofThisRelease();
         }
         var sent = MessageScopeHeaders.write(scope, copyHeaders(header));
+        attribution.forEach((name, value) -> sent.putIfAbsent(name, value));
         if (isNew) {
             EventId.write(sent, body);
         }

@@ -1,5 +1,6 @@
 package io.doudou.broker;
 
+import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 import io.doudou.call.RecordedStep;
 import io.doudou.codec.layout.Layout;
@@ -51,6 +52,8 @@ final class MessageScopeHeaders {
                     "content-encoding",
                     "content-length",
                     "content-type",
+                    "doudou-actor-authorization",
+                    "doudou-tenant-authorization",
                     "doudou-trace",
                     "host",
                     "local",
@@ -114,8 +117,9 @@ final class MessageScopeHeaders {
                         Optional.ofNullable(header.get(TRACE_PARENT)),
                         Optional.ofNullable(header.get(TRACE_STATE)),
                         Map.copyOf(metadata));
+        var attributed = Attribution.ofHeaders(header).in(scope);
         var step = header.get(RecordedStep.HEADER);
-        return step == null ? scope : new RecordedStep.Received(step).in(scope);
+        return step == null ? attributed : new RecordedStep.Received(step).in(attributed);
     }
 
     /**

@@ -115,7 +115,7 @@ public record CallScope(
         more.remove(name);
         more.put(name, value);
         var scope = new CallScope(requestId, deadlineNanos, traceParent, traceState, more);
-        var called = hasCaller() ? scope.with(caller()) : scope;
+        var called = Attribution.of(this).in(hasCaller() ? scope.with(caller()) : scope);
         var step = RecordedStep.of(this);
         return step == null ? called : step.in(called);
     }
@@ -133,7 +133,20 @@ public record CallScope(
         return MetadataWithCaller.hasCaller(metadata);
     }
 
-    /** Returns a copy with another caller. */
+    /**
+     * The name of the user who has caused this work: the caller of a request, or in an event
+     * receiver the caller whose request led to the event. It grants no rights. Empty for anonymous
+     * callers, jobs and delayed tasks.
+     */
+    public Optional<String> actor() {
+        var name = caller().isKnown() ? caller().name() : Attribution.of(this).cause();
+        return name.isEmpty() ? Optional.empty() : Optional.of(name);
+    }
+
+    /**
+     * Returns a copy with another caller and its tenant. {@link Caller#PROGRAM} keeps tenant and
+     * actor.
+     */
     public CallScope with(Caller other) {
         if (hasCaller() && caller() == other) {
             return this;

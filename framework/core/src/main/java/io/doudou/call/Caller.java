@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -24,7 +25,7 @@ import java.util.function.Function;
 public final class Caller {
 
     /** The anonymous caller. */
-    public static final Caller UNKNOWN = new Caller("", Set.of(), Map.of(), null, null, null);
+    public static final Caller UNKNOWN = new Caller("", Set.of(), Map.of(), null, null, null, null);
 
     /**
      * The program itself: the caller of jobs and event receivers. Calls to other services made as
@@ -38,7 +39,7 @@ public final class Caller {
      * learns these from the credentials. Copies, such as those of {@link #withRoles}, are not the
      * program.
      */
-    public static final Caller PROGRAM = new Caller("", Set.of(), Map.of(), null, null, null);
+    public static final Caller PROGRAM = new Caller("", Set.of(), Map.of(), null, null, null, null);
 
     private final String name;
     private final Set<String> roles;
@@ -46,6 +47,7 @@ public final class Caller {
     private final @Nullable Function<String, Optional<Object>> further;
     private final @Nullable String authorization;
     private final @Nullable Instant expiry;
+    private final @Nullable Tenant tenant;
 
     private Caller(
             String name,
@@ -53,7 +55,9 @@ public final class Caller {
             Map<String, Object> claims,
             @Nullable Function<String, Optional<Object>> further,
             @Nullable String authorization,
-            @Nullable Instant expiry) {
+            @Nullable Instant expiry,
+            @Nullable Tenant tenant) {
+        this.tenant = tenant;
         this.name = name;
         this.roles = roles;
         this.claims = claims;
@@ -71,7 +75,7 @@ public final class Caller {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("the name of a caller must not be empty");
         }
-        return new Caller(name, Set.of(), Map.of(), null, null, null);
+        return new Caller(name, Set.of(), Map.of(), null, null, null, null);
     }
 
     /**
@@ -89,7 +93,7 @@ public final class Caller {
 
     /** Returns a copy with exactly these roles. */
     public Caller withRoles(Set<String> others) {
-        return new Caller(name, Set.copyOf(others), claims, further, authorization, expiry);
+        return new Caller(name, Set.copyOf(others), claims, further, authorization, expiry, tenant);
     }
 
     /**
@@ -106,7 +110,7 @@ public final class Caller {
                         kept.put(key, value);
                     }
                 });
-        return new Caller(name, roles, Map.copyOf(kept), null, authorization, expiry);
+        return new Caller(name, roles, Map.copyOf(kept), null, authorization, expiry, tenant);
     }
 
     /**
@@ -114,7 +118,7 @@ public final class Caller {
      * login that lists only some of its claims, as a browser session does.
      */
     public Caller withFurtherClaims(Function<String, Optional<Object>> lookUp) {
-        return new Caller(name, roles, claims, lookUp, authorization, expiry);
+        return new Caller(name, roles, claims, lookUp, authorization, expiry, tenant);
     }
 
     /**
@@ -122,7 +126,7 @@ public final class Caller {
      * behalf to the services that {@code GDD_LOGIN_FORWARD} allows.
      */
     public Caller withAuthorization(String value) {
-        return new Caller(name, roles, claims, further, value, expiry);
+        return new Caller(name, roles, claims, further, value, expiry, tenant);
     }
 
     /**
@@ -130,7 +134,27 @@ public final class Caller {
      * with the fault {@code token.expired}.
      */
     public Caller withExpiry(Instant end) {
-        return new Caller(name, roles, claims, further, authorization, end);
+        return new Caller(name, roles, claims, further, authorization, end, tenant);
+    }
+
+    /**
+     * Returns a copy that belongs to a tenant.
+     *
+     * @throws IllegalArgumentException for {@link Tenant#ALL}, which only code can choose
+     */
+    public Caller withTenant(Tenant own) {
+        if (own.equals(Tenant.ALL)) {
+            throw new IllegalArgumentException(
+                    "a caller belongs to one tenant: use Tenant.ALL.run for work across all");
+        }
+        return new Caller(name, roles, claims, further, authorization, expiry, own);
+    }
+
+    /**
+     * The tenant that the caller belongs to. {@link Tenant#current} is that of the current work.
+     */
+    public Optional<Tenant> tenant() {
+        return Optional.ofNullable(tenant);
     }
 
     /** The subject or user name; empty for the anonymous caller. */
@@ -206,7 +230,8 @@ public final class Caller {
                 && (this == PROGRAM) == (that == PROGRAM)
                 && name.equals(that.name)
                 && roles.equals(that.roles)
-                && claims.equals(that.claims);
+                && claims.equals(that.claims)
+                && Objects.equals(tenant, that.tenant);
     }
 
     @Override

@@ -7,15 +7,16 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The metadata map of a {@link CallScope}, with the caller and the recorded step attached. Programs
- * build new scopes from the record components of another, for their own threads for example, so
- * these have to travel inside one of the components. As a map, and when sent, it contains only the
- * metadata.
+ * The metadata map of a {@link CallScope}, with the caller, the attribution and the recorded step
+ * attached. Programs build new scopes from the record components of another, for their own threads
+ * for example, so these have to travel inside one of the components. As a map, and when sent, it
+ * contains only the metadata.
  */
 final class MetadataWithCaller extends AbstractMap<String, String> {
 
     private final Map<String, String> metadata;
     private final @Nullable Caller caller;
+    private final Attribution attribution;
 
     // Set before the handler of a request can pass its scope to other threads.
     private @Nullable RecordedStep step;
@@ -24,19 +25,35 @@ final class MetadataWithCaller extends AbstractMap<String, String> {
      * @param metadata must not change
      */
     private MetadataWithCaller(
-            Map<String, String> metadata, @Nullable Caller caller, @Nullable RecordedStep step) {
+            Map<String, String> metadata,
+            @Nullable Caller caller,
+            Attribution attribution,
+            @Nullable RecordedStep step) {
+        this.attribution = attribution;
         this.metadata = metadata;
         this.caller = caller;
         this.step = step;
     }
 
     static Map<String, String> with(Map<String, String> metadata, Caller caller) {
-        return new MetadataWithCaller(of(metadata), caller, stepOf(metadata));
+        var attribution = attributionOf(metadata).afterChange(callerOf(metadata), caller);
+        return new MetadataWithCaller(of(metadata), caller, attribution, stepOf(metadata));
     }
 
     static Map<String, String> with(Map<String, String> metadata, RecordedStep step) {
         var caller = metadata instanceof MetadataWithCaller called ? called.caller : null;
-        return new MetadataWithCaller(of(metadata), caller, step);
+        return new MetadataWithCaller(of(metadata), caller, attributionOf(metadata), step);
+    }
+
+    static Map<String, String> with(Map<String, String> metadata, Attribution attribution) {
+        var caller = metadata instanceof MetadataWithCaller called ? called.caller : null;
+        return new MetadataWithCaller(of(metadata), caller, attribution, stepOf(metadata));
+    }
+
+    static Attribution attributionOf(Map<String, String> metadata) {
+        return metadata instanceof MetadataWithCaller called
+                ? called.attribution
+                : Attribution.NONE;
     }
 
     static boolean adopt(Map<String, String> metadata, RecordedStep step) {

@@ -204,7 +204,11 @@ public enum StricterRule {
     ENUMERATED_VALUES(
             "0.5.0",
             "no error, but other values: a column stores the @EnumeratedValue of a constant, not"
-                    + " its name; update its rows first");
+                    + " its name; update its rows first"),
+    ACTORS_IN_EVENTS(
+            "0.5.0",
+            "no error, but another header: an event has the name of the user whose request caused"
+                    + " it");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

@@ -2,6 +2,7 @@ package io.doudou.service;
 
 import io.doudou.call.CallScope;
 import io.doudou.stream.Source;
+import io.doudou.stream.progress.WriterSources;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;
@@ -25,7 +26,12 @@ final class WrittenInputStream extends InputStream {
     WrittenInputStream(Download.Writer writer) {
         var scope = withoutDeadline(CallScope.current());
         this.chunks =
-                Source.<byte[]>from(sink -> scope.call(() -> write(writer, sink)))
+                Source.<byte[]>from(
+                                sink ->
+                                        scope.call(
+                                                () ->
+                                                        WriterSources.around(
+                                                                () -> write(writer, sink))))
                         .ahead(CHUNKS_AHEAD);
     }
 

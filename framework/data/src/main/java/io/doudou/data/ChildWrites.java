@@ -52,6 +52,7 @@ final class ChildWrites {
         }
         for (var each : kept) {
             link(each.wanted(), each.stored().get(table.foreignKey()));
+            table.copyTenant(table, each.stored(), each.wanted());
             if (takeStoredValues(each)) {
                 changed.add(each.wanted());
             }
@@ -147,7 +148,10 @@ final class ChildWrites {
     }
 
     private void insert() {
-        added.forEach(each -> link(each.child(), each.owner().key()));
+        for (var each : added) {
+            link(each.child(), each.owner().key());
+            table.copyTenant(each.owner().table(), each.owner().node(), each.child());
+        }
         var stored = new RowInserts<>(rows).insertAll(added.stream().map(Added::child).toList());
         for (int i = 0; i < stored.size(); i++) {
             added.get(i).child().take(stored.get(i));

@@ -91,6 +91,22 @@ public final class Column<T> {
         return with(Trait.CHANGED_AT);
     }
 
+    /** Returns a copy that gets the actor of the insert. */
+    public Column<T> createdBy() {
+        return with(Trait.CREATED_BY).with(Trait.NOT_UPDATED);
+    }
+
+    /** Returns a copy that gets the actor of each insert and update. */
+    public Column<T> changedBy() {
+        return with(Trait.CHANGED_BY);
+    }
+
+    /** Returns a copy that has the tenant of the row. */
+    public Column<T> tenant() {
+        TenantColumn.noteDeclared();
+        return with(Trait.TENANT);
+    }
+
     /** Returns a copy that is the row's version counter for optimistic locking. */
     public Column<T> version() {
         return with(Trait.VERSION);
@@ -175,12 +191,18 @@ public final class Column<T> {
         return !is(Trait.KEY)
                 && !is(Trait.VERSION)
                 && !is(Trait.NOT_UPDATED)
-                && !is(Trait.CHANGED_AT);
+                && !is(Trait.TENANT)
+                && !isChangeStamp();
     }
 
-    /** Whether a DAO sets it to a time, whatever the record has. */
+    /** Whether a DAO sets it to a time or an actor, whatever the record has. */
     boolean isStamp() {
-        return is(Trait.CREATED_AT) || is(Trait.CHANGED_AT);
+        return is(Trait.CREATED_AT) || is(Trait.CREATED_BY) || isChangeStamp();
+    }
+
+    /** Whether updates set it too. */
+    boolean isChangeStamp() {
+        return is(Trait.CHANGED_AT) || is(Trait.CHANGED_BY);
     }
 
     /** The name of the sequence that inserts take its values from, where that applies. */
@@ -349,7 +371,10 @@ public final class Column<T> {
         UNIQUE,
         RANDOM,
         CREATED_AT,
-        CHANGED_AT
+        CHANGED_AT,
+        CREATED_BY,
+        CHANGED_BY,
+        TENANT
     }
 
     /** Limits; 0: none. */

@@ -186,7 +186,7 @@ final class ConnectionPool implements AutoCloseable {
     void discard(Connection connection) {
         var owner = Objects.requireNonNullElse(reserve.endLoan(connection), source);
         try {
-            if (ConnectionProxy.target(connection) instanceof ProxyConnection pooled
+            if (ConnectionProxy.pooled(connection) instanceof ProxyConnection pooled
                     && !pooled.isClosed()) {
                 owner.evictConnection(pooled);
             } else {

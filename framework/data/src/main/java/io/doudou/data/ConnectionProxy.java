@@ -32,6 +32,11 @@ record ConnectionProxy(Connection connection, StatementListener listener)
                 : connection;
     }
 
+    /** The pool's own connection, which also has no tenant. */
+    static Connection pooled(Connection connection) {
+        return TenantConnection.target(target(connection));
+    }
+
     @Override
     public @Nullable Object invoke(
             Object proxy, Method method, @Nullable Object @Nullable [] arguments) throws Throwable {

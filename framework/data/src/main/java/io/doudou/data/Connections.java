@@ -4,6 +4,7 @@ import com.zaxxer.hikari.HikariConfig;
 
 import io.doudou.call.DatabaseSpans;
 import io.doudou.call.SpanRecorder;
+import io.doudou.call.Tenant;
 import io.doudou.data.engine.FailureCodes;
 import io.doudou.data.engine.Interrupts;
 import io.doudou.figure.Metric;
@@ -51,6 +52,7 @@ final class Connections implements AutoCloseable {
     private volatile @Nullable StatementListener listener;
 
     private volatile @Nullable DatabaseSpans spans;
+    private volatile boolean hasTenantTables;
 
     /** The thread whose statements are neither logged nor traced. */
     private volatile @Nullable Thread unobserved;
@@ -129,18 +131,42 @@ final class Connections implements AutoCloseable {
         var heldConnection = held;
         if (heldConnection != null) {
             Interrupts.check();
-            return heldConnection.borrow();
+            return withTenants(heldConnection.borrow());
         }
         if (Thread.currentThread().equals(unobserved)) {
-            return SampleConnection.of(pool.borrow(), dialect, ticker);
+            return SampleConnection.of(withTenants(pool.borrow()), dialect, ticker);
         }
         var recorder = spans;
         var connection =
-                stalled.add(recorder == null ? pool.borrow() : recorder.connect(pool::borrow));
+                withTenants(
+                        stalled.add(
+                                recorder == null ? pool.borrow() : recorder.connect(pool::borrow)));
         var currentListener = listener;
         return currentListener == null
                 ? connection
                 : ConnectionProxy.of(connection, currentListener);
+    }
+
+    private Connection withTenants(Connection borrowed) {
+        if (dialect != Dialect.POSTGRES || !hasTenants()) {
+            return borrowed;
+        }
+        try {
+            return TenantConnection.of(borrowed, hasTenantTables && isBehindPooler());
+        } catch (SQLException failure) {
+            discard(borrowed);
+            throw failed(failure);
+        }
+    }
+
+    /** Called when a table with tenants gets a DAO. */
+    void expectTenants() {
+        hasTenantTables = true;
+    }
+
+    /** Whether the current work may use a table with tenants. */
+    boolean hasTenants() {
+        return hasTenantTables || Tenant.find().isPresent();
     }
 
     /** As {@link #connect()}, with a check before each statement. */

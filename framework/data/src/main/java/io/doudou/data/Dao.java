@@ -37,6 +37,9 @@ import java.util.Optional;
  * that skip absent values or give many rows the same values throw {@link
  * UnsupportedOperationException}.
  *
+ * <p>In a table with a {@link TenantId}, every method sees only the rows of the current tenant, and
+ * throws without one.
+ *
  * <p>Updates keep the members of a JSON column that its record does not have, such as those of a
  * newer version of the program.
  *
@@ -77,6 +80,9 @@ public abstract class Dao<R, K> {
         this.updates = new RowUpdates<>(rows, inserts);
         this.losses = new LossyCalls<>(statements, sql, this);
         this.tree = children().isEmpty() ? null : new TreeRows<>(database, sql, this);
+        if (sql.tenant() != null) {
+            statements.connections().expectTenants();
+        }
         if (!(this instanceof NodeDao)) {
             statements.samples().putIfAbsent(table, this::queryNothing);
         }

@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.call.CallScope;
+import io.doudou.call.Caller;
 import io.doudou.data.Column.Trait;
 
 import org.jspecify.annotations.Nullable;
@@ -14,7 +16,8 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 /**
- * Gives a record the values that its DAO makes: random keys, and the times of writes. Thread-safe.
+ * Gives a record the values that its DAO makes: random keys, its tenant, and the times and actors
+ * of writes. Thread-safe.
  */
 final class Fills<R> {
 
@@ -23,6 +26,7 @@ final class Fills<R> {
     private final Dao<R, ?> dao;
     private final Statements statements;
     private final List<Column<?>> columns;
+    private final @Nullable TenantColumn tenant;
     private final boolean fillsInserts;
     private final boolean fillsUpdates;
 
@@ -30,8 +34,11 @@ final class Fills<R> {
         this.dao = table.dao();
         this.statements = table.statements();
         this.columns = table.sql().columns();
-        this.fillsInserts = columns.stream().anyMatch(it -> it.isStamp() || it.is(Trait.RANDOM));
-        this.fillsUpdates = columns.stream().anyMatch(it -> it.is(Trait.CHANGED_AT));
+        this.tenant = table.sql().tenant();
+        this.fillsInserts =
+                tenant != null
+                        || columns.stream().anyMatch(it -> it.isStamp() || it.is(Trait.RANDOM));
+        this.fillsUpdates = tenant != null || columns.stream().anyMatch(Column::isChangeStamp);
     }
 
     R forInsert(R row) {
@@ -61,10 +68,13 @@ final class Fills<R> {
 
     private R filled(R row, boolean isNew) {
         var values = ValueCells.of(dao, row);
+        if (tenant != null) {
+            values.set(tenant.index(), tenant.written(values.get(tenant.index())));
+        }
         var now = statements.now();
         for (int i = 0; i < values.size(); i++) {
             var column = columns.get(i);
-            if (isNew ? column.isStamp() : column.is(Trait.CHANGED_AT)) {
+            if (isNew ? column.isStamp() : column.isChangeStamp()) {
                 values.set(i, stamp(column, now));
             } else if (isNew && needsUuid(column, values.get(i))) {
                 values.set(i, column.type().ofPlain(UUID.randomUUID()));
@@ -81,8 +91,11 @@ final class Fills<R> {
         return column.is(Trait.RANDOM) && (value == null || NIL.equals(column.plain(value)));
     }
 
-    /** The time as a value of the column. */
+    /** The time or the actor as a value of the column. */
     static Object stamp(Column<?> column, Instant now) {
+        if (column.is(Trait.CREATED_BY) || column.is(Trait.CHANGED_BY)) {
+            return column.type().ofPlain(actor(CallScope.current()));
+        }
         var time = now.truncatedTo(ChronoUnit.MICROS).atZone(ZoneOffset.UTC);
         var type = column.type().plain();
         Object plain = time.toInstant();
@@ -94,5 +107,10 @@ final class Fills<R> {
             plain = time.withZoneSameInstant(ZoneId.systemDefault()).toLocalDateTime();
         }
         return column.type().ofPlain(plain);
+    }
+
+    private static String actor(CallScope scope) {
+        boolean isRequest = scope.hasCaller() && !scope.caller().equals(Caller.PROGRAM);
+        return scope.actor().orElse(isRequest ? "(anonymous)" : "(program)");
     }
 }

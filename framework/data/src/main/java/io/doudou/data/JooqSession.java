@@ -34,7 +34,9 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
         configuration.setAppending(
                 ExecuteListener.onExecuteStart(JooqSession::noteLoan)
                         .onEnd(JooqSession::requireNotLeftOpen));
+        configuration.set(new OwnConversions(configuration.converterProvider()));
         configuration.setAppending(checks);
+
         configuration.set(new JooqExecutors(transactions, configuration.executorProvider()));
         return new JooqContext(configuration);
     }
@@ -53,7 +55,8 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
                 new Settings()
                         .withExecuteLogging(false)
                         .withRenderGroupConcatMaxLenSessionVariable(false));
-        configuration.set(ExecuteListener.onException(context -> translate(context, transactions)));
+        configuration.setAppending(
+                ExecuteListener.onException(context -> translate(context, transactions)));
 
         return configuration;
     }
@@ -61,9 +64,12 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
     private static Configuration configuration(Dialect dialect) {
         disableBanner();
         var configuration = new DefaultConfiguration().set(dialect.jooq());
-        return dialect == Dialect.SQLITE
-                ? configuration.set(new SqliteExpressions())
-                : configuration;
+
+        if (dialect == Dialect.SQLITE) {
+            configuration.set(new SqliteExpressions());
+        }
+        new TenantQueries(dialect).addTo(configuration);
+        return configuration;
     }
 
     private static void noteLoan(ExecuteContext context) {

@@ -30,7 +30,7 @@ record KeyedRows<R, K>(
     private static final int RELOADED_MAX = 200;
 
     Optional<R> get(K key) {
-        return query(sql.get(), key);
+        return query(key, false);
     }
 
     /** Runs the statement of {@link #get} with a null key, which no row has. */
@@ -54,7 +54,7 @@ record KeyedRows<R, K>(
                             + " database.transaction");
         }
         if (statements.dialect() != Dialect.SQLITE) {
-            return query(sql.get().forUpdate(), key);
+            return query(key, true);
         }
         lockSqlite();
         return get(key);
@@ -92,13 +92,22 @@ record KeyedRows<R, K>(
                 });
     }
 
-    private Optional<R> query(Statement query, K key) {
+    private Optional<R> query(K key, boolean locks) {
+        var tenant = sql.currentTenant();
+        var query = tenant == null ? sql.get() : sql.getOfTenant();
         return run(
-                query,
+                locks ? query.forUpdate() : query,
                 (statement, cells) -> {
-                    dao.writeKey(key, cells.forLookup());
+                    writeKey(key, tenant, cells.forLookup());
                     return first(statement);
                 });
+    }
+
+    private void writeKey(K key, @Nullable Object tenant, BoundCells cells) throws SQLException {
+        dao.writeKey(key, cells);
+        if (tenant != null) {
+            Objects.requireNonNull(sql.tenant()).bind(tenant, cells);
+        }
     }
 
     boolean delete(K key) {
@@ -106,10 +115,11 @@ record KeyedRows<R, K>(
     }
 
     private boolean deleteNow(K key) {
+        var tenant = sql.currentTenant();
         return run(
-                sql.delete(),
+                tenant == null ? sql.delete() : sql.deleteOfTenant(),
                 (statement, cells) -> {
-                    dao.writeKey(key, cells.forLookup());
+                    writeKey(key, tenant, cells.forLookup());
                     return statement.executeUpdate() > 0;
                 });
     }
@@ -151,7 +161,7 @@ record KeyedRows<R, K>(
     /** Reads back a row that the current transaction has written. */
     R reload(R row) {
         // It is not found if the database has rounded its key.
-        return query(latest(sql.get()), dao.key(row)).orElse(row);
+        return query(dao.key(row), statements.dialect().isMySql()).orElse(row);
     }
 
     /** In MySQL, a change to equal values leaves the transaction's older snapshot of the row. */

@@ -103,6 +103,9 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
                 .invoke(configuration, settings(checksNames));
         // All other Flyway settings come from Flyway's own environment variables.
         call(configuration, "envVars");
+        if (dialect == Dialect.POSTGRES) {
+            MigrationsOfAllTenants.addTo(configuration, libraries);
+        }
         return call(configuration, "load");
     }
 

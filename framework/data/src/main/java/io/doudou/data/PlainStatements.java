@@ -3,6 +3,7 @@ package io.doudou.data;
 import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.OrderField;
+import org.jooq.impl.QOM;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.PreparedStatement;
@@ -10,6 +11,7 @@ import java.sql.SQLException;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
@@ -27,6 +29,8 @@ final class PlainStatements {
 
     private final TableSql table;
     private final Dialect dialect;
+    private final Field<?>[] fields;
+    private final boolean hasArrays;
     private final @Nullable JoinedQueries tree;
     private final IdentityHashMap<Field<?>, Integer> columns = new IdentityHashMap<>();
     private final Map<String, PlainSql> cache = new ConcurrentHashMap<>();
@@ -44,6 +48,8 @@ final class PlainStatements {
     PlainStatements(
             TableSql table, Dialect dialect, Field<?>[] fields, @Nullable JoinedQueries tree) {
         this.tree = tree;
+        this.fields = fields;
+        this.hasArrays = table.columns().stream().anyMatch(it -> it.type() instanceof ArrayType);
         this.table = table;
         this.dialect = dialect;
         for (int i = 0; i < fields.length; i++) {
@@ -53,10 +59,43 @@ final class PlainStatements {
 
     /** A query as SQL with its values; null when jOOQ has to write it. */
     @Nullable PlainStatement of(Condition where, OrderField<?>... order) {
+        if (hasArrays) {
+            refuseTextSearch(where);
+        }
         var query = new PlainQuery(columns);
-        return query.read(where, order)
+        return query.read(ofTenant(where), order)
                 ? new PlainStatement(sql(query), query.values(), dialect)
                 : null;
+    }
+
+    /** jOOQ takes an array column for a text, in which {@code contains} would find nothing. */
+    private void refuseTextSearch(Condition where) {
+        switch (where) {
+            case QOM.CombinedCondition<?> both -> {
+                refuseTextSearch(both.$arg1());
+                refuseTextSearch(both.$arg2());
+            }
+            case QOM.Not not -> refuseTextSearch(not.$arg1());
+            case QOM.Contains<?> search
+                    when columns.containsKey(search.$arg1())
+                            && table.columns().get(columns.get(search.$arg1())).type()
+                                    instanceof ArrayType ->
+                    throw new IllegalArgumentException(
+                            "contains cannot search the array %s: on PostgreSQL, write condition(\"{0} = any({1})\", val(element), column)"
+                                    .formatted(search.$arg1().getName()));
+            default -> {}
+        }
+    }
+
+    /** In jOOQ's own SQL, {@link TenantQueries} adds this condition. */
+    @SuppressWarnings("unchecked") // The value is one of this column.
+    private Condition ofTenant(Condition where) {
+        var tenant = table.currentTenant();
+        return tenant == null
+                ? where
+                : where.and(
+                        ((Field<Object>) fields[Objects.requireNonNull(table.tenant()).index()])
+                                .eq(tenant));
     }
 
     private PlainSql sql(PlainQuery query) {

@@ -21,7 +21,7 @@ final class PlainValues {
                 ? type
                 : declaration(field)
                         .<Class<?>>map(it -> it.type().plain().jooq().getType())
-                        .orElse(type);
+                        .orElseGet(() -> type.isEnum() ? type : field.getConverter().fromType());
     }
 
     /** The value that one of a field stands for. */

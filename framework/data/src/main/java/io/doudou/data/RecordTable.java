@@ -39,6 +39,9 @@ public abstract class RecordTable<R> extends TableImpl<Record> {
     /** The table that this is an alias of, and whose keys it has. */
     private final @Nullable RecordTable<R> aliased;
 
+    /** Set while the columns are added; null if it has no tenants. */
+    private transient @Nullable TenantColumn tenant;
+
     /** Creates a table, whose name may be qualified as {@code schema.table}. */
     protected RecordTable(String name) {
         super(DSL.name(name.split("\\.")));
@@ -53,6 +56,9 @@ public abstract class RecordTable<R> extends TableImpl<Record> {
 
     /** Adds a column. */
     protected final <T> TableField<Record, T> column(Column<T> column) {
+        if (column.is(Trait.TENANT)) {
+            tenant = new TenantColumn(unaliased().getName(), column, declared.size());
+        }
         declared.add(column);
         return createField(DSL.name(column.name()), column.type().jooq());
     }
@@ -89,7 +95,12 @@ public abstract class RecordTable<R> extends TableImpl<Record> {
         return List.copyOf(unaliased().references);
     }
 
-    private RecordTable<R> unaliased() {
+    /** Null if it has no tenants. */
+    final @Nullable TenantColumn tenant() {
+        return tenant;
+    }
+
+    final RecordTable<R> unaliased() {
         return aliased == null ? this : aliased;
     }
 

@@ -95,7 +95,7 @@ final class ReservePool implements AutoCloseable {
 
     /** Ends the loan of a connection; returns its pool if that is the reserve. */
     @Nullable HikariDataSource endLoan(Connection connection) {
-        return !lent.isEmpty() && lent.remove(ConnectionProxy.target(connection)) ? source : null;
+        return !lent.isEmpty() && lent.remove(ConnectionProxy.pooled(connection)) ? source : null;
     }
 
     void renew() {

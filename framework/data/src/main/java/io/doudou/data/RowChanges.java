@@ -92,7 +92,7 @@ record RowChanges<R>(
             return 0;
         }
         var plain = plainStatements.of(where);
-        if (plain == null || sql.columns().stream().anyMatch(each -> each.is(Trait.CHANGED_AT))) {
+        if (plain == null || sql.columns().stream().anyMatch(Column::isChangeStamp)) {
             documents.forEach(
                     (column, json) ->
                             given.replace(column, DSL.val(json, JsonType.VERBATIM.jooq())));
@@ -123,7 +123,7 @@ record RowChanges<R>(
         var values = new LinkedHashMap<Field<?>, @Nullable Object>();
         given.forEach((column, value) -> values.put(field(column), value));
         for (var column : sql.columns()) {
-            if (column.is(Trait.CHANGED_AT)) {
+            if (column.isChangeStamp()) {
                 values.put(field(column), Fills.stamp(column, statements.now()));
             } else if (column.is(Trait.VERSION)) {
                 values.put(

@@ -3,6 +3,7 @@ package io.doudou.data;
 import io.doudou.data.engine.Interrupts;
 import io.doudou.data.sql.Action;
 import io.doudou.stream.Source;
+import io.doudou.stream.progress.WriterSources;
 
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +29,7 @@ final class RowSource<R> implements Source<R> {
     private final Action<SQLException> closeQuery;
     private final RowMapper<R> mapper;
     private final Runnable endHolding;
+    private final Runnable leaveWriter;
     private boolean isExhausted;
     private boolean hasFailed;
     private boolean closed;
@@ -54,6 +56,7 @@ final class RowSource<R> implements Source<R> {
         this.mapper = mapper;
         this.endHolding = connections.holders().addCaller("a stream");
         this.readNanos = connections.ticker().nanos();
+        this.leaveWriter = WriterSources.add(this);
         connections.streams().add(this);
     }
 
@@ -114,6 +117,7 @@ final class RowSource<R> implements Source<R> {
         }
         isReleased = true;
         endHolding.run();
+        leaveWriter.run();
         connections.streams().remove(this);
         try {
             Interrupts.deferring(this::endQuery);

@@ -6,6 +6,7 @@ import io.doudou.data.TableSql.Statement;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Updates and upserts single records, and returns them as they were stored. Thread-safe. */
 final class RowUpdates<R, K> {
@@ -146,12 +147,21 @@ final class RowUpdates<R, K> {
         }
         return statements.atomically(
                 () -> {
-                    var stored = upsertMerging(matchColumns, row, changed);
+                    var stored = upsertMerging(withTenant(matchColumns), row, changed);
                     losses.checkUpsert(row, stored, matchColumns);
                     return changed.size() == sql.columns().size()
                             ? stored
                             : checkSkipped(row, changed, stored);
                 });
+    }
+
+    private List<Column<?>> withTenant(List<Column<?>> columns) {
+        var tenant = sql.tenant();
+        return tenant == null
+                ? columns
+                : Stream.concat(columns.stream(), Stream.<Column<?>>of(tenant.column()))
+                        .distinct()
+                        .toList();
     }
 
     private R upsertMerging(List<Column<?>> matchColumns, R row, List<Column<?>> changed) {
@@ -177,10 +187,12 @@ final class RowUpdates<R, K> {
         if (checksVersion(row)) {
             upsertVersion(row, sql.update(changed), matchColumns);
         } else if (statements.dialect() != Dialect.H2
+                // The database would match the key of another tenant's row.
+                && sql.tenant() == null
                 && tryUpsert(fills().forInsert(row), inserts.hasKey(row), matchColumns, changed)) {
             inserts.passGivenKeys(List.of(row));
         } else {
-            updateOrInsert(row, sql.updateBy(matchColumns, changed));
+            updateOrInsert(row, sql.updateBy(matchColumns, changed), matchColumns);
         }
         return written(matchColumns, row);
     }
@@ -279,13 +291,25 @@ final class RowUpdates<R, K> {
         }
     }
 
-    /** Also for H2, which has no upsert statement that leaves some columns unchanged. */
-    private void updateOrInsert(R row, Statement update) {
-        if (table.execute(update, row) > 0) {
+    /**
+     * Also for tenants, and for H2, which has no upsert statement that leaves some columns
+     * unchanged.
+     */
+    private void updateOrInsert(R row, Statement update, List<Column<?>> matchColumns) {
+        // In MySQL an update of a missing row locks a gap, in which two upserts would deadlock.
+        boolean mayExist =
+                sql.tenant() == null
+                        || !statements.dialect().isMySql()
+                        || table.exists(matchColumns, row);
+        if (mayExist && table.execute(update, row) > 0) {
             return;
         }
         try {
-            inserts.insert(row);
+            if (statements.dialect() == Dialect.POSTGRES) {
+                statements.atomically(() -> inserts.insert(row));
+            } else {
+                inserts.insert(row);
+            }
         } catch (ConstraintViolated violated) {
             // Another transaction may have inserted the row since the update looked for it.
             if (violated.rule() != ConstraintViolated.Rule.UNIQUE

@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.call.Tenant;
+
 import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.Field;
@@ -50,7 +52,7 @@ record SampleQueries(Statements statements, DSLContext jooq) {
     /** A program may have a DAO of a table that it may not read, or that it creates later. */
     private static boolean attempt(Runnable query) {
         try {
-            query.run();
+            Tenant.ALL.run(query);
             return true;
         } catch (DatabaseException refused) {
             Logs.DATABASE.log(

@@ -65,7 +65,7 @@ final class StalledResponses {
     }
 
     void remove(Connection borrowed) {
-        loans.remove(ConnectionProxy.target(borrowed));
+        loans.remove(ConnectionProxy.pooled(borrowed));
     }
 
     private void watch() throws InterruptedException {

@@ -27,6 +27,7 @@ final class Statements {
     private final boolean mapsByName;
     private final TableWarnings warnings = new TableWarnings();
     private final SqliteInspection inspection;
+    private final RowSecurityInspection rowSecurity = new RowSecurityInspection();
     private final Map<String, String> owners = new ConcurrentHashMap<>();
     private final Map<String, Runnable> samples = new ConcurrentHashMap<>();
     private volatile @Nullable DSLContext jooqOfDaos;
@@ -100,6 +101,7 @@ final class Statements {
     /** Called before a DAO uses its table. */
     void beforeUse(TableSql table) {
         inspection.beforeUse(this, table);
+        rowSecurity.beforeUse(this, table);
     }
 
     /** Refuses or reports an update over a document that the record cannot read. */

@@ -4,6 +4,8 @@ import static java.util.stream.Collectors.joining;
 
 import io.doudou.data.Column.Trait;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -28,12 +30,16 @@ final class TableSql {
     private final Statement delete;
     private final String selectRows;
     private final boolean updatesJson;
+    private final @Nullable TenantColumn tenant;
+    private final Statement getOfTenant;
+    private final Statement deleteOfTenant;
 
     TableSql(Dialect dialect, String table, List<Column<?>> columns) {
         this.dialect = dialect;
         this.name = table;
         this.table = quoted(dialect, table);
         this.columns = columns;
+        this.tenant = TenantColumn.of(table, columns);
         this.updatesJson = columns.stream().anyMatch(JsonType::isMerged);
         this.insert = insert(each -> !each.is(Trait.GENERATED));
         this.insertWithKey = insert(_ -> true);
@@ -41,6 +47,8 @@ final class TableSql {
         this.selectRows = "select " + selected() + " from " + this.table;
         this.get = byKey(selectRows);
         this.delete = byKey(deleteRows());
+        this.getOfTenant = ofTenant(get);
+        this.deleteOfTenant = ofTenant(delete);
     }
 
     /** The schema is part of the name: {@code sales.t_order}. */
@@ -90,6 +98,34 @@ final class TableSql {
     /** Selects all columns, in order; the parameters are those of the key. */
     Statement get() {
         return get;
+    }
+
+    /** As {@link #get()}, with the tenant as the last parameter. */
+    Statement getOfTenant() {
+        return getOfTenant;
+    }
+
+    /** As {@link #delete()}, with the tenant as the last parameter. */
+    Statement deleteOfTenant() {
+        return deleteOfTenant;
+    }
+
+    private Statement ofTenant(Statement byKey) {
+        return tenant == null
+                ? byKey
+                : new Statement(
+                        byKey.sql() + " and " + equalsValue(tenant.column()),
+                        IntStream.rangeClosed(1, byKey.parameters().length + 1).toArray());
+    }
+
+    /** Null if the table has no tenants. */
+    @Nullable TenantColumn tenant() {
+        return tenant;
+    }
+
+    /** The value of the tenant column in all visible rows; null if no row is hidden. */
+    @Nullable Object currentTenant() {
+        return tenant == null ? null : tenant.current();
     }
 
     /** Selects that many rows; the parameters are those of their keys. */
@@ -168,7 +204,10 @@ final class TableSql {
 
     /** The SQL placeholder for a value of the column. */
     String placeholder(Column<?> column) {
-        return column.type().placeholder(dialect);
+        var placeholder = column.type().placeholder(dialect);
+        return column.is(Trait.TENANT) && tenant != null && tenant.needsCollation(dialect)
+                ? placeholder + " collate utf8mb4_bin"
+                : placeholder;
     }
 
     /** Assigns the columns {@code set}, and increments the version if there is one. */
@@ -212,7 +251,7 @@ final class TableSql {
                                 each ->
                                         changed.contains(each)
                                                 || each.is(Trait.VERSION)
-                                                || each.is(Trait.CHANGED_AT))
+                                                || each.isChangeStamp())
                         .filter(each -> !matchColumns.contains(each) && !each.is(Trait.KEY))
                         .filter(each -> !each.is(Trait.NOT_UPDATED))
                         .map(this::newValue)
@@ -323,9 +362,7 @@ final class TableSql {
 
     private Statement updateRow(List<Column<?>> changed, List<Column<?>> where) {
         var set =
-                Stream.concat(
-                                changed.stream(),
-                                columns.stream().filter(each -> each.is(Trait.CHANGED_AT)))
+                Stream.concat(changed.stream(), columns.stream().filter(Column::isChangeStamp))
                         .toList();
         var assignments = assignments(set);
         if (assignments.isEmpty()) {
@@ -340,9 +377,14 @@ final class TableSql {
                 parameters(bound));
     }
 
+    /** The columns that an update must match, which include the tenant. */
     List<Column<?>> keyAndVersion() {
         return columns.stream()
-                .filter(each -> each.is(Trait.KEY) || each.is(Trait.VERSION))
+                .filter(
+                        each ->
+                                each.is(Trait.KEY)
+                                        || each.is(Trait.VERSION)
+                                        || each.is(Trait.TENANT))
                 .toList();
     }
 

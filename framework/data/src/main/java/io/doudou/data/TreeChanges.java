@@ -107,6 +107,7 @@ final class TreeChanges {
             var column = table.columns().get(i);
             if (i != table.foreignKey()
                     && !column.isStamp()
+                    && !column.is(Trait.TENANT)
                     && (table.isKeyless() || column.is(Trait.KEY))) {
                 var value = table.dao().rows().stored(column, node.get(i));
                 identity.add(value instanceof byte[] bytes ? ByteBuffer.wrap(bytes) : value);

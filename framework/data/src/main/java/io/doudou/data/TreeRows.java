@@ -69,7 +69,10 @@ final class TreeRows<R, K> {
     }
 
     Optional<R> get(K key) {
-        return forReads.get(key).map(this::record);
+        var tenant = root.sql().currentTenant();
+        return forReads.get(key)
+                .filter(node -> tenant == null || root.belongsTo(node, tenant))
+                .map(this::record);
     }
 
     Optional<R> lock(K key) {

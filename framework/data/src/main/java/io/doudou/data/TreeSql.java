@@ -189,14 +189,25 @@ final class TreeSql implements JoinedQueries {
     private String join(TreeTable owner, TreeTable list) {
         var join =
                 " left join %s t%s on %s = %s"
-                        .formatted(
-                                list.sql().table(),
-                                list.number(),
-                                name(list, list.foreignKey()),
-                                name(owner, owner.firstKey()));
+                                .formatted(
+                                        list.sql().table(),
+                                        list.number(),
+                                        name(list, list.foreignKey()),
+                                        name(owner, owner.firstKey()))
+                        + sameTenant(owner, list);
         return branches.size() == 1
                 ? join
                 : join + " and branch.n between %s and %s".formatted(list.number(), list.last());
+    }
+
+    /** A foreign key does not keep a child's own DAO from naming the owner of another tenant. */
+    private static String sameTenant(TreeTable owner, TreeTable list) {
+        var ofOwner = owner.sql().tenant();
+        var ofList = list.sql().tenant();
+        return ofOwner == null || ofList == null
+                ? ""
+                : " and %s = %s"
+                        .formatted(name(list, ofList.column()), name(owner, ofOwner.column()));
     }
 
     /** An owner's own branch has the lowest number in its subtree, so its values come first. */

@@ -128,6 +128,20 @@ final class TreeTable {
         return mapping != null && mapping.link().order().isEmpty() ? columns().size() - 1 : -1;
     }
 
+    /** Whether a row of this table, which has tenants, belongs to this one. */
+    boolean belongsTo(TreeNode node, Object tenant) {
+        var column = Objects.requireNonNull(sql().tenant());
+        return column.isSame(tenant, node.get(column.index()));
+    }
+
+    /** Gives a row the tenant of a row of another table of the tree, if they have tenants. */
+    void copyTenant(TreeTable source, TreeNode from, TreeNode to) {
+        var own = sql().tenant();
+        if (own != null) {
+            to.set(own.index(), from.get(Objects.requireNonNull(source.sql().tenant()).index()));
+        }
+    }
+
     /** The node of a root record, with the nodes of all its children. */
     <R> TreeNode node(Dao<R, ?> owner, R row) {
         return withLists(new TreeNode(ValueCells.of(owner, row), lists.size()), row);

@@ -27,7 +27,7 @@ final class PgBouncer implements AutoCloseable {
     private static final String SETTINGS =
             """
             [databases]
-            shop = host=127.0.0.1 port=%s dbname=%s user=postgres
+            shop = host=127.0.0.1 port=%s dbname=%s user=%s
             [pgbouncer]
             listen_addr = 127.0.0.1
             listen_port = %s
@@ -42,11 +42,20 @@ final class PgBouncer implements AutoCloseable {
     private final Process process;
 
     PgBouncer(Path folder) throws IOException, SQLException {
+        this(folder, Databases.create(Dialect.POSTGRES), "postgres");
+    }
+
+    /** A pooler that logs in to this database as this user. */
+    PgBouncer(Path folder, String url, String user) throws IOException, SQLException {
         var command = new ArrayList<>(List.of(PROGRAM.require().toString()));
-        var server = URI.create(Databases.create(Dialect.POSTGRES).substring("jdbc:".length()));
+        var server = URI.create(url.substring("jdbc:".length()));
         var settings =
                 SETTINGS.formatted(
-                        server.getPort(), server.getPath().substring(1), port, SERVER_CONNECTIONS);
+                        server.getPort(),
+                        server.getPath().substring(1),
+                        user,
+                        port,
+                        SERVER_CONNECTIONS);
         if (System.getProperty("user.name").equals("root")) {
             command.add("--user=nobody");
         }

@@ -50,9 +50,30 @@ public final class AccessOptions {
     /** Rate limits per caller for single routes: {@code POST /loan=10/m,GET /books=5/s}. */
     public static final Option<String> RATE_ROUTES = Option.text("GDD_RATE_ROUTES", "");
 
+    /**
+     * The claim of a login that has the id of the caller's tenant, such as {@code org_id}. Only the
+     * issuer may be able to set it. Empty: callers have no tenant, unless an authenticator of your
+     * own gives them one.
+     */
+    public static final Option<String> TENANT_CLAIM = Option.text("GDD_LOGIN_TENANT_CLAIM", "");
+
+    /**
+     * The role of the programs that may name any tenant for a call, if they log in with a key or a
+     * token. The services of a system need none. Empty: no role.
+     */
+    public static final Option<String> TENANT_ROLE = Option.text("GDD_LOGIN_TENANT_ROLE", "");
+
     /** All of these options, for the configuration page and unknown-name warnings. */
     public static final List<Option<?>> ALL =
-            List.of(DEFAULT, FORWARD, PROGRAM_FALLBACK, RATE_ADDRESS, RATE_CALLER, RATE_ROUTES);
+            List.of(
+                    DEFAULT,
+                    FORWARD,
+                    PROGRAM_FALLBACK,
+                    TENANT_CLAIM,
+                    TENANT_ROLE,
+                    RATE_ADDRESS,
+                    RATE_CALLER,
+                    RATE_ROUTES);
 
     private AccessOptions() {}
 

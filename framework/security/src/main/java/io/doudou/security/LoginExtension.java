@@ -65,7 +65,13 @@ public final class LoginExtension implements Extension {
                     .values()
                     .forEach(other -> warnOfPlainText(LoginOptions.OTHER_ISSUERS, other));
             var issuer = application.use(Issuer.of(settings, Ticker.system()));
-            logins.add(TokenAuthenticator.of(settings, issuer, application::use, Ticker.system()));
+            var tokens = TokenAuthenticator.of(settings, issuer, application::use, Ticker.system());
+            logins.add(tokens);
+            if (settings.get(LoginOptions.COOKIE)) {
+                var cookies = new CookieAuthenticator(tokens, SameSite.of(settings));
+                logins.add(cookies);
+                application.filter(cookies);
+            }
             if (settings.get(LoginOptions.BROWSER)) {
                 logins.add(SessionAuthenticator.of(settings));
             }

@@ -174,6 +174,12 @@ public final class LoginOptions {
     public static final Option<Boolean> BROWSER = Option.flag("GDD_LOGIN_BROWSER", false);
 
     /**
+     * Also accepts a token in the cookie that {@link TokenCookie} sets. For browsers that log in
+     * with your own users; give it to the gateway and all services.
+     */
+    public static final Option<Boolean> COOKIE = Option.flag("GDD_LOGIN_COOKIE", false);
+
+    /**
      * The lifetime of a browser session, however often its tokens are refreshed. A user who is
      * still logged in at the issuer then notices only a redirect.
      */
@@ -219,6 +225,7 @@ public final class LoginOptions {
                     CERTIFICATES,
                     SCHEME_ROLES,
                     BROWSER,
+                    COOKIE,
                     BROWSER_SESSION,
                     BROWSER_SCOPE,
                     BROWSER_AFTER_LOGOUT);

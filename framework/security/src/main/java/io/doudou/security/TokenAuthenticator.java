@@ -78,6 +78,11 @@ final class TokenAuthenticator implements Authenticator {
         if (header == null || !header.regionMatches(true, 0, BEARER, 0, BEARER.length())) {
             return Optional.empty();
         }
+        return ofHeader(header);
+    }
+
+    /** The caller of a header that begins with {@code Bearer}. */
+    Optional<Caller> ofHeader(String header) {
         try {
             return caller(header);
         } catch (IOException failure) {

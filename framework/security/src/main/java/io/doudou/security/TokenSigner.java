@@ -11,10 +11,12 @@ import com.nimbusds.jose.jwk.RSAKey;
 
 import io.doudou.api.Api;
 import io.doudou.call.Caller;
+import io.doudou.http.AccessOptions;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -36,6 +38,7 @@ public final class TokenSigner {
 
     private final String issuer;
     private final List<String> audience;
+    private final String tenantClaim;
     private final ClaimsReader reader;
     private final RSAKey key;
     private final Ticker ticker;
@@ -44,6 +47,7 @@ public final class TokenSigner {
         this.issuer = settings.get(LoginOptions.ISSUER);
         this.audience = LoginOptions.parts(settings.get(LoginOptions.AUDIENCE));
         this.reader = ClaimsReader.of(settings);
+        this.tenantClaim = settings.get(AccessOptions.TENANT_CLAIM).strip();
         this.key = key;
         this.ticker = ticker;
     }
@@ -74,8 +78,8 @@ public final class TokenSigner {
     }
 
     /**
-     * Returns a token with the name, roles and claims of {@code caller}, for {@code Authorization:
-     * Bearer}. Its holder can read all of them.
+     * Returns a token with the name, roles, tenant and claims of {@code caller}, for {@code
+     * Authorization: Bearer}. Its holder can read all of them.
      *
      * @param lifetime how long the token is valid; it cannot be revoked before
      * @throws IllegalArgumentException when the caller is anonymous, when its claims would grant a
@@ -108,7 +112,18 @@ public final class TokenSigner {
         claims.put("iat", now.getEpochSecond());
         claims.put("exp", now.plus(lifetime).getEpochSecond());
         claims.put("jti", UUID.randomUUID().toString());
-        return OwnClaims.merged(caller.claims(), claims);
+        var own = new HashMap<>(caller.claims());
+        caller.tenant().ifPresent(tenant -> own.put(requireTenantClaim(), tenant.id()));
+        return OwnClaims.merged(own, claims);
+    }
+
+    private String requireTenantClaim() {
+        if (tenantClaim.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "the token would lose the caller's tenant: set %s, such as to tenant"
+                            .formatted(AccessOptions.TENANT_CLAIM.key()));
+        }
+        return tenantClaim;
     }
 
     private String signed(Map<String, Object> claims) {

@@ -1,5 +1,6 @@
 package io.doudou.telemetry;
 
+import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 import io.opentelemetry.api.baggage.Baggage;
 import io.opentelemetry.api.trace.Span;
@@ -64,7 +65,7 @@ final class Contexts {
                         Optional.ofNullable(headers.get("traceparent")),
                         Optional.ofNullable(headers.get("tracestate")),
                         metadata(context, outer));
-        return outer.hasCaller() ? scope.with(outer.caller()) : scope;
+        return Attribution.of(outer).in(outer.hasCaller() ? scope.with(outer.caller()) : scope);
     }
 
     private static Map<String, String> metadata(Context context, CallScope outer) {

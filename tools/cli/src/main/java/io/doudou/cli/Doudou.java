@@ -137,6 +137,7 @@ public final class Doudou implements Runnable {
                         .addSubcommand(new Crud(context))
                         .addSubcommand(new Proto(context))
                         .addSubcommand(new ContractCommand(context))
+                        .addSubcommand(new SystemDocument(context))
                         .addSubcommand(run)
                         .addSubcommand(new Pack(context))
                         .addSubcommand(new Push(context))

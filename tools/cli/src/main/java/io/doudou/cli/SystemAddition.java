@@ -122,6 +122,7 @@ final class SystemAddition {
         return List.of(
                 new Variable(ISSUER, "http://" + ACCOUNTS + ":" + port, false),
                 new Variable("GDD_LOGIN_AUDIENCE", "PROJECT", false),
+                new Variable("GDD_LOGIN_COOKIE", "true", false),
                 new Variable(
                         "GDD_LOGIN_KEY_SET",
                         "http://127.0.0.1:" + port + "/.well-known/jwks.json",

@@ -1,5 +1,6 @@
 package io.doudou.data.inbox;
 
+import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 
 import java.util.Locale;
@@ -10,8 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Finds the tenant in the metadata of a call or event. Other metadata may change between attempts.
- * Thread-safe.
+ * Finds the tenant of a call or event, also in its metadata. Other metadata may change between
+ * attempts. Thread-safe.
  */
 final class Tenants {
 
@@ -39,6 +40,10 @@ final class Tenants {
                                 found.put(name, value);
                             }
                         });
+        // No metadata has this name.
+        Attribution.of(CallScope.current())
+                .sentTenant()
+                .ifPresent(it -> found.put(Attribution.TENANT_HEADER, it.id()));
         return found.entrySet().stream()
                 .map(it -> it.getKey() + "=" + it.getValue().length() + ":" + it.getValue())
                 .collect(Collectors.joining());

@@ -9,6 +9,7 @@ import io.doudou.broker.Receiver;
 import io.doudou.broker.StoredQueue;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.Terms;
+import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 import io.doudou.call.once.OnceScope;
 import io.doudou.data.Database;
@@ -270,7 +271,14 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
 
     void schedule(String topic, Message message, Instant due) {
         Broker.requireTopic(topic);
-        withTables(() -> scheduled.add(topic, key(message), sent(message), due));
+        // A delayed task acts as the program: a timeout is not the deed of the user who set it.
+        withTables(
+                () ->
+                        scheduled.add(
+                                topic,
+                                key(message),
+                                sent(message).without(Attribution.ACTOR_HEADER),
+                                due));
     }
 
     /**

@@ -106,7 +106,9 @@ public abstract sealed class Catalog
     }
 
     final boolean hasRows(String table) throws SQLException {
-        return !query("select 1 from " + quoted(table) + " limit 1", _ -> true).isEmpty();
+        Work<Boolean> work =
+                () -> !query("select 1 from " + quoted(table) + " limit 1", _ -> true).isEmpty();
+        return dialect == Dialect.POSTGRES ? inTransaction(work) : work.run();
     }
 
     final boolean isOpen() throws SQLException {
@@ -119,7 +121,7 @@ public abstract sealed class Catalog
 
     /** Runs the work in a transaction: that of the connection, or else one of its own. */
     final <T> T inTransaction(Work<T> work) throws SQLException {
-        return isInTransaction() ? work.run() : inOwnTransaction(work, true);
+        return isInTransaction() ? ofAllTenants(work) : inOwnTransaction(work, true);
     }
 
     /** Runs the work and undoes it, on a database whose schema changes are transactional. */
@@ -129,7 +131,7 @@ public abstract sealed class Catalog
         }
         var savepoint = connection.setSavepoint();
         try {
-            return work.run();
+            return ofAllTenants(work);
         } finally {
             connection.rollback(savepoint);
             connection.releaseSavepoint(savepoint);
@@ -140,7 +142,7 @@ public abstract sealed class Catalog
         connection.setAutoCommit(false);
         boolean isCommitted = false;
         try {
-            var result = work.run();
+            var result = ofAllTenants(work);
             if (commits) {
                 connection.commit();
                 isCommitted = true;
@@ -152,6 +154,14 @@ public abstract sealed class Catalog
             }
             connection.setAutoCommit(true);
         }
+    }
+
+    /** A change of a table concerns all its rows, whatever row security it has. */
+    private <T> T ofAllTenants(Work<T> work) throws SQLException {
+        if (dialect == Dialect.POSTGRES) {
+            execute(RowSecurity.OF_ALL_TENANTS);
+        }
+        return work.run();
     }
 
     /** The quoted table name, with its schema if it has one. */

@@ -24,6 +24,10 @@ final class ColumnSql {
         if (isArray && (dialect == Dialect.H2 || isMySql(dialect))) {
             return "json";
         }
+        if (isArray && dialect == Dialect.SQLITE && column.type().contains("(")) {
+            // SQLite takes any name for a type, but nothing behind a size.
+            return "text";
+        }
         if (!column.type().isEmpty()) {
             return dialect == Dialect.H2 ? forH2(column) : column.type();
         }

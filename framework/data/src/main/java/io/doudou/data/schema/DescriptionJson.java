@@ -37,7 +37,8 @@ final class DescriptionJson {
                     .optional("comment")
                     .optional("sequence")
                     .optional("start")
-                    .optional("increment");
+                    .optional("increment")
+                    .optional("tenant");
 
     private static final JsonFields INDEX =
             JsonFields.none().optional("name").required("unique").required("columns");
@@ -99,6 +100,7 @@ final class DescriptionJson {
         var sequence = "";
         int start = 1;
         int increment = 1;
+        boolean tenant = false;
         var object = in.object(COLUMN);
         for (int field = object.next(); field >= 0; field = object.next()) {
             switch (field) {
@@ -116,7 +118,8 @@ final class DescriptionJson {
                 case 11 -> comment = in.string();
                 case 12 -> sequence = in.string();
                 case 13 -> start = in.intValue();
-                default -> increment = in.intValue();
+                case 14 -> increment = in.intValue();
+                default -> tenant = in.booleanValue();
             }
         }
         return new RecordDescription.Column(
@@ -134,7 +137,8 @@ final class DescriptionJson {
                 comment,
                 sequence.isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new RecordDescription.Sequence(sequence, start, increment)));
+                        : Optional.of(new RecordDescription.Sequence(sequence, start, increment)),
+                tenant);
     }
 
     private static IndexDefinition readIndex(JsonReader in) {

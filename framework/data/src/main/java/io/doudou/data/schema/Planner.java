@@ -190,6 +190,8 @@ public final class Planner {
         new Sequences(catalog)
                 .missing(table.record(), found.isPresent())
                 .forEach(step -> draft.add(Phase.REFERENCE, step));
+        new RowSecurity(catalog, terms.allowDrop())
+                .plan(table.record(), found.map(_ -> renames.storedName(name)), draft);
         if (found.isEmpty()) {
             create(wanted, planning, draft);
             new SimilarTables(planning, renames).warnings(wanted).forEach(draft::warn);

@@ -91,13 +91,14 @@ public record RecordDescription(
             String type,
             String options,
             String comment,
-            Optional<Sequence> sequence) {
+            Optional<Sequence> sequence,
+            boolean tenant) {
 
         public Column {
             constants = List.copyOf(constants);
         }
 
-        /** A column without a sequence. */
+        /** A column without a sequence or tenants. */
         public Column(
                 String name,
                 String kind,
@@ -124,7 +125,8 @@ public record RecordDescription(
                     type,
                     options,
                     comment,
-                    Optional.empty());
+                    Optional.empty(),
+                    false);
         }
     }
 

@@ -61,7 +61,7 @@ public record Step(Change change, String warning, boolean online, List<String> u
         try {
             for (var sql : change.sql()) {
                 starting.accept(sql);
-                catalog.execute(sql);
+                execute(catalog, sql);
                 done++;
             }
             return done;
@@ -70,6 +70,21 @@ public record Step(Change change, String warning, boolean online, List<String> u
                 cleanUp(catalog, failure);
             }
             throw failure;
+        }
+    }
+
+    /** To validate a foreign key, PostgreSQL reads rows that row security may guard. */
+    private void execute(Catalog catalog, String sql) throws SQLException {
+        if (online
+                && catalog.dialect() == Dialect.POSTGRES
+                && sql.contains(" validate constraint ")) {
+            catalog.inTransaction(
+                    () -> {
+                        catalog.execute(sql);
+                        return true;
+                    });
+        } else {
+            catalog.execute(sql);
         }
     }
 

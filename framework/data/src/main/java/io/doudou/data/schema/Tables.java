@@ -1,6 +1,7 @@
 package io.doudou.data.schema;
 
 import io.doudou.api.Api;
+import io.doudou.call.Tenant;
 import io.doudou.data.Database;
 import io.doudou.data.Dialect;
 import io.doudou.data.Housekeeping;
@@ -16,6 +17,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 /**
  * Creates and updates tables from their records at startup. Meant for tests, prototypes and
@@ -61,7 +63,13 @@ public final class Tables {
                 StricterRule.POSTPONED_CONSTRAINTS.binds(Housekeeping.settings(database))
                         ? Planning.Purpose.STARTUP
                         : Planning.Purpose.SOLE_STARTUP;
-        var done = database.jdbc(connection -> update(connection, descriptions, purpose));
+        Supplier<Proposal> update =
+                () -> database.jdbc(connection -> update(connection, descriptions, purpose));
+        boolean hasTenants =
+                descriptions.stream()
+                        .flatMap(it -> it.columns().stream())
+                        .anyMatch(RecordDescription.Column::tenant);
+        var done = hasTenants ? Tenant.ALL.call(update::get) : update.get();
         done.steps().forEach(step -> LOG.log(Level.INFO, "database: {0}", step.change().words()));
         for (var left : done.left()) {
             LOG.log(Level.WARNING, "database: not done, because it could lose data: {0}", left);

@@ -4,9 +4,11 @@ import static io.doudou.data.own.FolderSheetTable.FOLDER_SHEET;
 import static io.doudou.data.own.FolderTable.FOLDER;
 import static io.doudou.data.own.LegacyTable.LEGACY;
 import static io.doudou.data.own.MemoTable.MEMO;
+import static io.doudou.data.own.ShirtTable.SHIRT;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
@@ -22,6 +24,7 @@ import io.doudou.data.schema.Catalog;
 import io.doudou.data.schema.Planner;
 import io.doudou.data.schema.RecordDescription;
 import io.doudou.data.schema.Tables;
+import io.doudou.stream.progress.WriterSources;
 
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
@@ -318,4 +321,49 @@ abstract class EverydayColumnsContract {
     record Prices(List<Priced> all) {}
 
     record Amount(BigDecimal price) {}
+
+    @Test
+    void aQueryGivesTheComponentOfAValueTypeAndLosesNoFraction() {
+        Tables.update(database, Shirt.class);
+        var shirts = ShirtDao.of(database);
+        shirts.insert(
+                new Shirt(
+                        new Kind.OrderId(7),
+                        new Shirt.Count(3),
+                        new BigDecimal("1.10"),
+                        Shirt.Size.SMALL,
+                        List.of("red")));
+        var jooq = database.jooq();
+
+        assertThat(jooq.select(SHIRT.ID).from(SHIRT).fetchInto(Long.class)).containsExactly(7L);
+        assertThat(jooq.select(SHIRT.COUNT).from(SHIRT).fetchSingle(0, int.class)).isEqualTo(3);
+        assertThat(jooq.select(SHIRT.COUNT).from(SHIRT).fetch(SHIRT.COUNT, String.class))
+                .containsExactly("3");
+        assertThat(jooq.select(SHIRT.SIZE.coerce(String.class)).from(SHIRT).fetchSingle().value1())
+                .isEqualTo("sm");
+        assertThatThrownBy(
+                        () ->
+                                jooq.select(SHIRT.COUNT.mul(SHIRT.PRICE).as("worth"))
+                                        .from(SHIRT)
+                                        .fetch())
+                .hasMessageContaining("fraction");
+        assertThatThrownBy(
+                        () ->
+                                shirts.updating()
+                                        .set(SHIRT.COUNT, SHIRT.COUNT.mul(SHIRT.PRICE))
+                                        .execute())
+                .hasMessageContaining("fraction");
+        assertThatThrownBy(() -> shirts.count(SHIRT.TAGS.contains(List.of("red"))))
+                .hasMessageContaining("= any(");
+    }
+
+    @Test
+    void theStreamOfAWriterEndsWithIt() {
+        var memos = MemoDao.of(database);
+        memos.insertAll(List.of(Memo.of("a", 0), Memo.of("b", 0)));
+
+        var left = WriterSources.around(() -> memos.stream(DSL.noCondition()));
+
+        assertThatThrownBy(left::next).hasMessage("the source is closed");
+    }
 }

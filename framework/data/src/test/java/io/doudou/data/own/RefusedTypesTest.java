@@ -61,6 +61,22 @@ class RefusedTypesTest {
                             "@Id long id, @Column(columnDefinition = \"text[]\") Map<String,"
                                     + " String> a",
                             "an array column"),
+                    table(
+                            "@Id long id, @Column(columnDefinition = \"integer[]\")"
+                                    + " List<io.doudou.data.own.Legacy.Grade> a",
+                            "names of an enum's constants"),
+                    table(
+                            "@Id long id, @io.doudou.data.TenantId Optional<String> tenant",
+                            "every row has"),
+                    table(
+                            "@Id long id, @io.doudou.data.TenantId long a, @io.doudou.data.TenantId"
+                                    + " long b",
+                            "one tenant"),
+                    table(
+                            "@Id long id, @io.doudou.data.TenantId long tenant, @OneToMany"
+                                    + " List<io.doudou.data.own.Memo> memos",
+                            "tenant of its owner"),
+                    table("@Id long id, @io.doudou.data.CreatedBy long user", "write String"),
                     table("@Id long id, @Enumerated int a", "is an enum"),
                     table(
                             "@Id long id, @Convert(converter ="

@@ -42,11 +42,12 @@ record CredentialFilter(
     @Override
     public Response filter(Request request, Handler next) throws Exception {
         var headers = FieldList.of(request.headers()).copy();
-        SessionHeaders.removeFrom(headers, isTrusted ? Set.of() : keyCookies);
+        SessionHeaders.removeFrom(headers, isTrusted ? Set.of() : keyCookies, isTrusted);
         return SessionHeaders.without(
                 isTrusted
                         ? withToken(request, headers, next)
-                        : withoutCredentials(request, headers, next));
+                        : withoutCredentials(request, headers, next),
+                isTrusted);
     }
 
     private static Response withToken(Request request, FieldList headers, Handler next)

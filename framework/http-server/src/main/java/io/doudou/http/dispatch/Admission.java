@@ -43,6 +43,7 @@ public final class Admission {
     private final List<Authenticator> authenticators;
     private final Ticker ticker;
     private final RateLimits limits;
+    private final CallerTenants tenants;
     private final @Nullable ServiceCallers services;
     private final String challenge;
     private final LongAdder unauthenticated = new LongAdder();
@@ -51,7 +52,7 @@ public final class Admission {
 
     /** Has no logins and no rate limits. Routes that need a login refuse all remote callers. */
     public static Admission open() {
-        return new Admission(List.of(), RateLimits.NONE, null, Ticker.system());
+        return new Admission(List.of(), RateLimits.NONE, CallerTenants.NONE, null, Ticker.system());
     }
 
     /**
@@ -62,19 +63,26 @@ public final class Admission {
      */
     public static Admission of(
             List<Authenticator> authenticators, Settings settings, Ticker ticker) {
-        return new Admission(authenticators, RateLimits.of(settings, ticker), null, ticker);
+        return new Admission(
+                authenticators,
+                RateLimits.of(settings, ticker),
+                CallerTenants.of(settings),
+                null,
+                ticker);
     }
 
     /** Returns a copy that also admits programs by their identity. */
     public Admission with(ServiceCallers programs) {
-        return new Admission(authenticators, limits, programs, ticker);
+        return new Admission(authenticators, limits, tenants, programs, ticker);
     }
 
     private Admission(
             List<Authenticator> authenticators,
             RateLimits limits,
+            CallerTenants tenants,
             @Nullable ServiceCallers services,
             Ticker ticker) {
+        this.tenants = tenants;
         this.services = services;
         this.authenticators = List.copyOf(authenticators);
         this.limits = limits;
@@ -206,7 +214,8 @@ public final class Admission {
             return redirectToLogin(refusal, request);
         }
         AdmittedCaller.record(caller, request);
-        return scope.with(caller).call(() -> handle(route, request, next, caller.expiry()));
+        return tenants.scope(scope, caller, request, services)
+                .call(() -> handle(route, request, next, caller.expiry()));
     }
 
     private Caller programOrRefusal(Caller caller, Access access, Request request) {

@@ -23,12 +23,17 @@ public record ServiceCallers(ServiceIdentities identities, Set<String> services)
         if (!(access instanceof Access.Roles)) {
             return Optional.empty();
         }
-        return request.headers()
-                .first(ServiceIdentities.HEADER)
-                .flatMap(token -> identities.signer(token, services))
+        return signer(request)
                 .map(ServiceIdentities.ROLE::concat)
                 .map(role -> Caller.named(role).withRoles(role))
                 .filter(access::allows);
+    }
+
+    /** The program that has signed a request. */
+    Optional<String> signer(Request request) {
+        return request.headers()
+                .first(ServiceIdentities.HEADER)
+                .flatMap(token -> identities.signer(token, services));
     }
 
     /** The caller of another login, which must not pass for a program of the system. */

@@ -1,5 +1,6 @@
 package io.doudou.http.filter;
 
+import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
 import io.doudou.call.RecordedStep;
@@ -36,12 +37,17 @@ public record Scope(Ticker ticker, Deadline deadline, RequestIds ids, Set<String
     @Override
     public Response filter(Request request, Handler next) throws Exception {
         var headers = FieldList.of(request.headers());
-        // An in-process call keeps its caller and its trace.
+        // An in-process call keeps its caller, its tenant and its trace.
         var isInProcess = request.remoteAddress().equals(MEMORY);
-        var scope = scope(headers).with(isInProcess ? Caller.current() : Caller.UNKNOWN);
+        var scope = isInProcess ? inherited(scope(headers)) : scope(headers).with(Caller.UNKNOWN);
         var step = isInProcess ? RecordedStep.of(CallScope.current()) : null;
         var response = (step == null ? scope : step.in(scope)).call(() -> next.handle(request));
         return response.with(HeaderNames.REQUEST_ID, scope.requestId());
+    }
+
+    private static CallScope inherited(CallScope scope) {
+        var outer = Attribution.of(CallScope.current());
+        return outer.withTenant(outer.sentTenant().orElse(null)).in(scope.with(Caller.current()));
     }
 
     /** Returns a copy with another time limit. */

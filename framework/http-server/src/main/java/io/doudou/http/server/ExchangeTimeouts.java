@@ -20,6 +20,9 @@ final class ExchangeTimeouts {
     /** How many heartbeats an idle stream sends within the idle timeout. */
     private static final int HEARTBEATS_PER_TIMEOUT = 4;
 
+    /** Proxies cut silent responses: nginx and AWS load balancers after 60 s, others after 30 s. */
+    private static final long HEARTBEAT_NANOS_MAX = 20_000_000_000L;
+
     private static final long FIRST_PROBE_NANOS = 2_000_000_000L;
 
     private final HttpLimits limits;
@@ -146,6 +149,6 @@ final class ExchangeTimeouts {
 
     /** The silence after which a streamed response sends a heartbeat. */
     long heartbeatIntervalNanos() {
-        return limits.idleNanos() / HEARTBEATS_PER_TIMEOUT;
+        return Math.min(HEARTBEAT_NANOS_MAX, limits.idleNanos() / HEARTBEATS_PER_TIMEOUT);
     }
 }

@@ -89,6 +89,20 @@ public final class BuiltSystem {
         }
     }
 
+    /** The folders with the classes of a program, and of the modules that it needs. */
+    List<Path> classesOf(SystemProgram program) {
+        var home = homeOf(program);
+        return repository.whole().programsBelow(folder.root()).stream()
+                .filter(it -> it.folder().equals(home))
+                .flatMap(it -> repository.needs(it).stream())
+                .map(Module::classes)
+                .toList();
+    }
+
+    Settings settingsOf(SystemProgram program) {
+        return settings.apply(homeOf(program));
+    }
+
     /** The name of the program in this folder. */
     public static String nameOf(Path home) {
         return String.valueOf(home.getFileName());

@@ -38,6 +38,11 @@ public record Table(
         return columns(parts).filter(column -> column.is(Trait.KEY)).toList();
     }
 
+    /** The column with the tenant of a row, if the table has one. */
+    public Optional<Column> tenant() {
+        return columns(parts).filter(column -> column.is(Trait.TENANT)).findFirst();
+    }
+
     /** The lists of children. */
     public List<Children> children() {
         return parts.stream().filter(Children.class::isInstance).map(Children.class::cast).toList();
@@ -154,7 +159,10 @@ public record Table(
         UNIQUE,
         RANDOM,
         CREATED_AT,
-        CHANGED_AT
+        CHANGED_AT,
+        CREATED_BY,
+        CHANGED_BY,
+        TENANT
     }
 
     /** A sequence, with the numbers that it is created with. */

@@ -28,7 +28,12 @@ import javax.lang.model.element.Element;
  * @param field has the annotations of the list
  */
 record ChildLink(
-        ReaderContext context, String ownerTable, Table.Column ownerKey, Element field, Site here) {
+        ReaderContext context,
+        String ownerTable,
+        Table.Column ownerKey,
+        Optional<Table.Column> ownerTenant,
+        Element field,
+        Site here) {
 
     private static final Pattern SORT = Pattern.compile("(?is)(.*?)\\s*(?:\\b(asc|desc))?");
 
@@ -39,6 +44,9 @@ record ChildLink(
         var foreignKey = declared.orElseGet(() -> foreignKey(child));
         if (declared.isEmpty()) {
             parts.add(foreignKey);
+        }
+        if (child.tenant().isEmpty()) {
+            ownerTenant.ifPresent(it -> parts.add(tenant(child, it)));
         }
         var order = text("OrderBy", "value").map(text -> order(text, child)).orElse(List.of());
         if (text("OrderBy", "value").isEmpty()) {
@@ -122,7 +130,13 @@ record ChildLink(
                 key.is(Trait.GENERATED) && key.sql().type().matches("(?i).*serial.*")
                         ? ""
                         : key.sql().type();
-        return added(child, foreignKeyName(), key.use(), key.size(), new Table.Sql(type, ""));
+        return added(
+                child,
+                foreignKeyName(),
+                key.use(),
+                key.size(),
+                new Table.Sql(type, ""),
+                identifying(child));
     }
 
     /** The default lets the column be added to a table with rows, which then sort by key. */
@@ -136,12 +150,38 @@ record ChildLink(
         }
         var use = TypeUse.of(new Type.Scalar(ScalarKind.INT, true));
         var sql = child.key().isEmpty() ? Table.Sql.NONE : new Table.Sql("", "default 0");
-        return added(child, name, use, Table.Size.ANY, sql);
+        return added(child, name, use, Table.Size.ANY, sql, identifying(child));
     }
 
-    /** A column that is no component. Without a key, a child is identified by these columns. */
+    private Table.Column tenant(Table child, Table.Column ofOwner) {
+        if (named(child, ofOwner.name()).isPresent()) {
+            error(
+                    "the child's column %s must be that of its owner's tenant: write @TenantId on"
+                            + " it",
+                    ofOwner.name());
+        }
+        return added(
+                child,
+                ofOwner.name(),
+                ofOwner.use(),
+                ofOwner.size(),
+                new Table.Sql(ofOwner.sql().type(), ""),
+                Set.of(Trait.TENANT));
+    }
+
+    /** Without a key, a child is identified by its owner and its position. */
+    private static Set<Trait> identifying(Table child) {
+        return child.key().isEmpty() ? Set.of(Trait.KEY) : Set.of();
+    }
+
+    /** A column that is no component. */
     private Table.Column added(
-            Table child, String name, TypeUse use, Table.Size size, Table.Sql sql) {
+            Table child,
+            String name,
+            TypeUse use,
+            Table.Size size,
+            Table.Sql sql,
+            Set<Trait> traits) {
         var taken = child.columns().stream().map(Table.Column::constant).toList();
         var wanted = Cases.toSnake(name).toUpperCase(Locale.ROOT).replaceAll("\\W|^(?=\\d)", "_");
         return new Table.Column(
@@ -150,7 +190,7 @@ record ChildLink(
                 name,
                 "",
                 use,
-                child.key().isEmpty() ? Set.of(Trait.KEY) : Set.of(),
+                traits,
                 size,
                 sql,
                 here.origin(),

@@ -40,8 +40,17 @@ record ChildrenReader(
      * @param generated the name that its generated classes begin with
      * @param records the records that own it, and then itself
      * @param tables the tables of the whole tree so far
+     * @param tenant the column with its tenant, or with that of its owner
      */
-    record Owner(String table, JavaName generated, List<TypeElement> records, Set<String> tables) {
+    record Owner(
+            String table,
+            JavaName generated,
+            List<TypeElement> records,
+            Set<String> tables,
+            Optional<Table.Column> tenant) {
+        Owner with(Table.Column own) {
+            return new Owner(table, generated, records, tables, Optional.of(own));
+        }
 
         TypeElement record() {
             return records.getLast();
@@ -52,16 +61,35 @@ record ChildrenReader(
     Optional<Table.Children> read(TableReader reader) {
         var record = element().filter(this::canBeOwned).filter(_ -> hasSimpleKey());
         new ChildrenAttributes(context, field, here).check();
-        return record.map(type -> reader.readOwned(asOwner(type), here))
+        return record.map(type -> checkTenant(type, reader.readOwned(asOwner(type), here)))
                 .map(
                         table ->
-                                new ChildLink(context, owner.table(), key.getFirst(), field, here)
+                                new ChildLink(
+                                                context,
+                                                owner.table(),
+                                                key.getFirst(),
+                                                owner.tenant(),
+                                                field,
+                                                here)
                                         .of(table));
+    }
+
+    /** A child without a DAO of its own may leave the column to its owner. */
+    private Table checkTenant(TypeElement record, Table child) {
+        var type = child.tenant().map(it -> it.use().type());
+        boolean isLeft = type.isEmpty() && !Annotations.has(record, TABLE);
+        if (!isLeft && !type.equals(owner.tenant().map(it -> it.use().type()))) {
+            refuse(
+                    "%s has the tenant of its owner: give both a @TenantId of the same type, or neither"
+                            .formatted(record.getSimpleName()));
+        }
+        return child;
     }
 
     private Owner asOwner(TypeElement record) {
         var records = Stream.concat(owner.records().stream(), Stream.of(record)).toList();
-        return new Owner(tableName(record), generatedName(), records, owner.tables());
+        return new Owner(
+                tableName(record), generatedName(), records, owner.tables(), owner.tenant());
     }
 
     private Optional<TypeElement> element() {

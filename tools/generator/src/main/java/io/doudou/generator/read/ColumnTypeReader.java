@@ -47,7 +47,7 @@ record ColumnTypeReader(
                     ScalarKind.SHORT,
                     "int",
                     ScalarKind.INT,
-                    "java.lang.String",
+                    "java.lang.String()",
                     ScalarKind.STRING);
 
     /**
@@ -268,10 +268,26 @@ record ColumnTypeReader(
                         + " enums, dates or instants: write one, or drop columnDefinition to store"
                         + " JSON");
         }
+        if (sql.isArray()
+                && type instanceof Type.Sequence list
+                && list.element().type() instanceof Type.EnumRef constants
+                && hasCodes(constants, sql)) {
+            context.reportError(
+                    here,
+                    "an array has the names of an enum's constants, not their numbers or"
+                            + " @EnumeratedValue: write a list of the codes, or of a value type");
+        }
         if (type instanceof Type.RecordRef record
                 && !sql.type().toLowerCase(Locale.ROOT).contains("json")) {
             warnOfSingleValue(record);
         }
+    }
+
+    private boolean hasCodes(Type.EnumRef constants, Table.Sql sql) {
+        return sql.type().matches("(?i)\\s*(small|big)?int(eger|\\d)?\\s*\\[.*")
+                || context.ledger().type(constants.name()).stream()
+                        .flatMap(it -> it.getEnclosedElements().stream())
+                        .anyMatch(it -> Annotations.has(it, PERSISTENCE + "EnumeratedValue"));
     }
 
     private static boolean fitsArray(Type type) {

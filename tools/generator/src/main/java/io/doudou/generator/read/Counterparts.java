@@ -26,6 +26,9 @@ final class Counterparts {
     private static String persistence(String name) {
         return switch (name) {
             case "CreatedDate", "CreationTimestamp", "DateCreated" -> "write @CreatedAt";
+            case "CreatedBy" -> "write @CreatedBy of io.doudou.data";
+            case "LastModifiedBy" -> "write @ChangedBy";
+            case "TenantId" -> "write @TenantId of io.doudou.data";
             case "LastModifiedDate", "UpdateTimestamp", "DateUpdated" -> "write @ChangedAt";
             default ->
                     name.matches("(Pre|Post)[A-Z].*|EntityListeners")

@@ -22,7 +22,7 @@ import javax.lang.model.element.Element;
 
 /**
  * Reads how a column gets a value that the record does not bring: from the database, from a
- * sequence, at random, or from the clock.
+ * sequence, at random, from the clock, or from the current work.
  *
  * @param field has the component's annotations
  */
@@ -32,7 +32,16 @@ record FillReader(ReaderContext context, Element field, TypeUse use, Site here) 
     private static final String GENERATOR = PERSISTENCE + "SequenceGenerator";
 
     private static final Map<String, Trait> STAMPS =
-            new TreeMap<>(Map.of("CreatedAt", Trait.CREATED_AT, "ChangedAt", Trait.CHANGED_AT));
+            new TreeMap<>(
+                    Map.of(
+                            "CreatedAt",
+                            Trait.CREATED_AT,
+                            "ChangedAt",
+                            Trait.CHANGED_AT,
+                            "CreatedBy",
+                            Trait.CREATED_BY,
+                            "ChangedBy",
+                            Trait.CHANGED_BY));
 
     private static final Set<ScalarKind> WHOLE_NUMBERS =
             Set.of(ScalarKind.BYTE, ScalarKind.SHORT, ScalarKind.INT, ScalarKind.LONG);
@@ -54,6 +63,10 @@ record FillReader(ReaderContext context, Element field, TypeUse use, Site here) 
                         traits.add(trait);
                     }
                 });
+        if (Annotations.has(field, "io.doudou.data.TenantId")) {
+            checkTenant(traits.isEmpty() && attributes.insertable());
+            traits.add(Trait.TENANT);
+        }
         if (Annotations.has(field, PERSISTENCE + "Version") && use.value().type().isWrapped()) {
             context.reportError(here, "a version is a plain number: write long");
         }
@@ -97,12 +110,32 @@ record FillReader(ReaderContext context, Element field, TypeUse use, Site here) 
         return Trait.GENERATED;
     }
 
+    private void checkTenant(boolean isOnlyFill) {
+        if (Stream.of(ScalarKind.STRING, ScalarKind.LONG, ScalarKind.INT, ScalarKind.UUID)
+                .noneMatch(use.type()::is)) {
+            context.reportError(
+                    here,
+                    "@TenantId needs an id that every row has: write String, long, int or UUID");
+        }
+        if (!isOnlyFill || Annotations.has(field, PERSISTENCE + "Version")) {
+            context.reportError(
+                    here,
+                    "@TenantId needs a column of its own that the DAO writes: drop it, or the other"
+                            + " annotation");
+        }
+    }
+
     private void checkStamp(String name, boolean isOnlyFill, ColumnAttributes attributes) {
-        if (!(use.value().type() instanceof Type.Scalar scalar && TIMES.contains(scalar.kind()))) {
+        if (name.endsWith("By")) {
+            if (!use.value().type().is(ScalarKind.STRING)) {
+                context.reportError(here, "@%s gets a user's name: write String".formatted(name));
+            }
+        } else if (!(use.value().type() instanceof Type.Scalar scalar
+                && TIMES.contains(scalar.kind()))) {
             context.reportError(here, "@%s needs a time: write Instant".formatted(name));
         }
         boolean isWritten =
-                attributes.insertable() && (attributes.updatable() || name.equals("CreatedAt"));
+                attributes.insertable() && (attributes.updatable() || name.startsWith("Created"));
         if (!isOnlyFill
                 || !isWritten
                 || Stream.of("Id", "Version")

@@ -153,6 +153,30 @@ final class RuleReader {
         return new Table.Rules(indexes, foreignKeys, checks);
     }
 
+    /**
+     * The same for a table with tenants, each of which has the values of a unique column for
+     * itself.
+     */
+    Table.Rules of(TypeElement record, Table.Column tenant, List<Table.Part> parts) {
+        var name = tenant.name();
+        indexes.replaceAll(
+                it ->
+                        it.columns().contains(name)
+                                ? it
+                                : new Table.Index(
+                                        "", true, List.of(name, it.columns().getFirst())));
+        var declared = of(record).indexes();
+        boolean beginsKey =
+                Table.columns(parts)
+                        .filter(it -> it.is(Table.Trait.KEY))
+                        .limit(1)
+                        .anyMatch(tenant::equals);
+        if (!beginsKey && declared.stream().noneMatch(it -> it.columns().indexOf(name) == 0)) {
+            indexes.add(new Table.Index("", false, List.of(name)));
+        }
+        return new Table.Rules(indexes, foreignKeys, checks);
+    }
+
     private void addRules(AnnotationMirror table) {
         for (var index : Annotations.nested(Annotations.value(table, "indexes"))) {
             indexes.add(

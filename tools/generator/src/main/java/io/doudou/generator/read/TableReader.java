@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 
 import javax.lang.model.element.Element;
@@ -85,7 +86,11 @@ public final class TableReader extends ModelReader {
         checkDeclaration(type, site);
         var name = rules.tableName(type);
         var tables = new HashSet<>(Set.of(name));
-        var table = table(new Owner(name, JavaNames.of(type), List.of(type), tables), site);
+        var table =
+                table(
+                        new Owner(
+                                name, JavaNames.of(type), List.of(type), tables, Optional.empty()),
+                        site);
         if (table.key().isEmpty()) {
             reading.reportError(site, "a table needs a key: annotate its component with @Id");
         }
@@ -105,14 +110,19 @@ public final class TableReader extends ModelReader {
         self.records().forEach(declarations.converters()::begin);
         checkAnnotations(type, site);
         var parts = parts(type, site);
-        addChildren(self, parts, site);
+        var tenants = Table.columns(parts).filter(it -> it.is(Trait.TENANT)).toList();
+        if (tenants.size() > 1) {
+            reading.reportError(site, "a row has one tenant: drop all but one @TenantId");
+        }
+        var tenant = tenants.stream().findFirst();
+        addChildren(tenant.isPresent() ? self.with(tenant.get()) : self, parts, site);
         checkJsonClass(type, site);
         return new Table(
                 JavaNames.of(type),
                 self.table(),
                 comment(type),
                 parts,
-                rules.of(type),
+                tenant.map(it -> rules.of(type, it, parts)).orElseGet(() -> rules.of(type)),
                 contract(self.generated(), type, "", jsonColumnMethods, Set.of()));
     }
 
@@ -307,7 +317,7 @@ public final class TableReader extends ModelReader {
                 columnName,
                 attributes.comment().isEmpty() ? doc.parameter(name) : attributes.comment(),
                 use,
-                traits(field, use, attributes, fills),
+                traits(field, use, attributes, fills, here),
                 size(use, checked, attributes),
                 applied(attributes.sql(), use),
                 here.origin(),
@@ -351,12 +361,16 @@ public final class TableReader extends ModelReader {
     }
 
     private Set<Trait> traits(
-            Element field, TypeUse use, ColumnAttributes attributes, FillReader fills) {
+            Element field, TypeUse use, ColumnAttributes attributes, FillReader fills, Site here) {
         var traits = new HashSet<>(fills.traits(attributes));
         boolean isKey = Annotations.has(field, PERSISTENCE + "Id");
+        if (traits.contains(Trait.TENANT) && mayBeAbsent) {
+            reading.reportError(
+                    here, "a tenant is never absent: move it out of the embedded record");
+        }
         if (isKey) {
             traits.add(Trait.KEY);
-        } else if (use.nullable() || mayBeAbsent) {
+        } else if (!traits.contains(Trait.TENANT) && (use.nullable() || mayBeAbsent)) {
             traits.add(Trait.NULLABLE);
         }
 

@@ -283,7 +283,12 @@ public final class SectionReader {
         return new Member(
                 Member.Kind.COLUMN,
                 column.name(),
-                ValueText.type(column.use()),
+                // A record may lack a key or a tenant that its column always has.
+                column.is(Table.Trait.NULLABLE)
+                                || !(column.is(Table.Trait.TENANT)
+                                        || column.use().type().isWrapped())
+                        ? ValueText.type(column.use())
+                        : ValueText.type(new TypeUse(column.use().type(), false, List.of())),
                 Member.NO_NUMBER,
                 attributes.map());
     }

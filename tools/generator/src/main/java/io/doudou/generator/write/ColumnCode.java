@@ -93,6 +93,9 @@ final class ColumnCode {
             case RANDOM -> "random";
             case CREATED_AT -> "createdAt";
             case CHANGED_AT -> "changedAt";
+            case CREATED_BY -> "createdBy";
+            case CHANGED_BY -> "changedBy";
+            case TENANT -> "tenant";
         };
     }
 

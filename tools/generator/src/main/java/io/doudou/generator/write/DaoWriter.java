@@ -289,6 +289,8 @@ final class DaoWriter {
         boolean isFilled =
                 column.is(Trait.CREATED_AT)
                         || column.is(Trait.CHANGED_AT)
+                        || column.is(Trait.CREATED_BY)
+                        || column.is(Trait.CHANGED_BY)
                         || column.is(Trait.RANDOM);
         if (mayBeAbsent && !use.nullable() && !isFilled) {
             return CodeBlock.of(

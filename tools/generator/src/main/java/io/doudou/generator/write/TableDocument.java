@@ -73,6 +73,9 @@ public final class TableDocument {
                                 member.put("sequence", it.name())
                                         .put("start", it.start())
                                         .put("increment", it.increment()));
+        if (column.is(Trait.TENANT)) {
+            member.put("tenant", true);
+        }
         if (column.is(Trait.NULLABLE)) {
             member.put("nullable", true);
         }

@@ -1,0 +1,109 @@
+package io.doudou.call;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.doudou.api.Internal;
+
+import org.jspecify.annotations.Nullable;
+
+import java.net.URLDecoder;
+import java.net.URLEncoder;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+
+/**
+ * For which tenant the work of a {@link CallScope} is done, and who has caused it. Unlike metadata,
+ * no client can set these.
+ *
+ * @param cause the name of the user behind work that runs as the program; empty if there is none
+ * @param isActorSent whether events name the actor; false in projects with earlier defaults
+ */
+@Internal
+public record Attribution(@Nullable Tenant tenant, String cause, boolean isActorSent) {
+    /** The header of calls and events. Its ending marks a credential, so it is never metadata. */
+    public static final String TENANT_HEADER = "Doudou-Tenant-Authorization";
+
+    /** The header of events with the name of the actor, encoded as in a URL. */
+    public static final String ACTOR_HEADER = "Doudou-Actor-Authorization";
+
+    /** Longer names are not sent; OpenID Connect allows 255 characters. */
+    private static final int ACTOR_CHARS_MAX = 1000;
+
+    static final Attribution NONE = new Attribution(null, "", true);
+
+    public static Attribution of(CallScope scope) {
+        return MetadataWithCaller.attributionOf(scope.metadata());
+    }
+
+    /** That of work for a caller who has just logged in. */
+    public static Attribution of(Caller caller) {
+        return NONE.withTenant(caller.tenant().orElse(null));
+    }
+
+    /** That of the work which has published a message. Invalid headers count as absent. */
+    public static Attribution ofHeaders(Map<String, String> headers) {
+        var tenant = tenantIn(headers.getOrDefault(TENANT_HEADER, "")).orElse(null);
+        try {
+            return new Attribution(
+                    tenant, URLDecoder.decode(headers.getOrDefault(ACTOR_HEADER, ""), UTF_8), true);
+        } catch (IllegalArgumentException malformed) {
+            return NONE.withTenant(tenant);
+        }
+    }
+
+    /** The tenant that a header or claim names; empty if the text is no id. */
+    public static Optional<Tenant> tenantIn(String text) {
+        return Tenant.isId(text) ? Optional.of(Tenant.of(text)) : Optional.empty();
+    }
+
+    /** The headers of a message that is published in this scope. */
+    public static Map<String, String> headers(CallScope scope) {
+        var own = of(scope);
+        var actor =
+                own.isActorSent
+                        ? scope.actor().filter(it -> it.length() <= ACTOR_CHARS_MAX)
+                        : Optional.<String>empty();
+        if (own.tenant == null && actor.isEmpty()) {
+            return Map.of();
+        }
+        var headers = new HashMap<String, String>();
+        own.sentTenant().ifPresent(it -> headers.put(TENANT_HEADER, it.id()));
+        actor.ifPresent(it -> headers.put(ACTOR_HEADER, URLEncoder.encode(it, UTF_8)));
+        return headers;
+    }
+
+    /** The tenant that calls and events get. */
+    public Optional<Tenant> sentTenant() {
+        return Optional.ofNullable(tenant).filter(it -> !it.equals(Tenant.ALL));
+    }
+
+    public Attribution withTenant(@Nullable Tenant other) {
+        return Objects.equals(tenant, other) ? this : new Attribution(other, cause, isActorSent);
+    }
+
+    public Attribution withActorSent(boolean isSent) {
+        return isSent == isActorSent ? this : new Attribution(tenant, cause, isSent);
+    }
+
+    /** The program goes on with the work of the caller before it; any other caller begins anew. */
+    Attribution afterChange(Caller before, Caller after) {
+        if (after.equals(Caller.PROGRAM)) {
+            return before.isKnown() ? new Attribution(tenant, before.name(), isActorSent) : this;
+        }
+        return of(after).withActorSent(isActorSent);
+    }
+
+    /** Returns the scope with this attribution. */
+    public CallScope in(CallScope scope) {
+        return equals(of(scope))
+                ? scope
+                : new CallScope(
+                        scope.requestId(),
+                        scope.deadlineNanos(),
+                        scope.traceParent(),
+                        scope.traceState(),
+                        MetadataWithCaller.with(scope.metadata(), this));
+    }
+}

@@ -1,0 +1,73 @@
+package io.doudou.data;
+
+import io.doudou.data.sql.Jdbc;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+
+/**
+ * Flyway's callback that lets each migration on PostgreSQL see the rows of all tenants. The program
+ * brings Flyway, so it is reached by reflection.
+ */
+final class MigrationsOfAllTenants implements InvocationHandler {
+    private static final String PACKAGE = "org.flywaydb.core.api.callback.";
+
+    private MigrationsOfAllTenants() {}
+
+    /** Adds it to the callbacks that a configuration has. */
+    static void addTo(Object configuration, ClassLoader libraries)
+            throws ReflectiveOperationException {
+        var type = Class.forName(PACKAGE + "Callback", true, libraries);
+        var others =
+                (Object[]) configuration.getClass().getMethod("getCallbacks").invoke(configuration);
+        var all = (Object[]) Array.newInstance(type, others.length + 1);
+        System.arraycopy(others, 0, all, 0, others.length);
+        all[others.length] =
+                Proxy.newProxyInstance(
+                        libraries, new Class<?>[] {type}, new MigrationsOfAllTenants());
+        configuration
+                .getClass()
+                .getMethod("callbacks", all.getClass())
+                .invoke(configuration, (Object) all);
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments)
+            throws Throwable {
+        return switch (method.getName()) {
+            case "supports" -> ((Enum<?>) arguments[0]).name().equals("BEFORE_EACH_MIGRATE");
+            case "canHandleInTransaction" -> true;
+            case "getCallbackName", "toString" -> "all tenants";
+            case "handle" ->
+                    open(
+                            (Connection)
+                                    method.getParameterTypes()[1]
+                                            .getMethod("getConnection")
+                                            .invoke(arguments[1]));
+            default ->
+                    method.isDefault()
+                            ? InvocationHandler.invokeDefault(proxy, method, arguments)
+                            : method.invoke(this, arguments);
+        };
+    }
+
+    /** Only a migration without a transaction needs it for the whole session. */
+    private static boolean open(Connection connection) throws SQLException {
+        boolean isLocal = !connection.getAutoCommit();
+        return (isLocal
+                        || Jdbc.exists(
+                                connection,
+                                "select 1 from pg_policy where polname = 'doudou_tenant'"))
+                && Jdbc.execute(
+                        connection,
+                        "set %s %s = '*'"
+                                .formatted(
+                                        isLocal ? "local" : "session", TenantConnection.SETTING));
+    }
+}

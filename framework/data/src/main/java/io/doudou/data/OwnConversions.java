@@ -1,0 +1,66 @@
+package io.doudou.data;
+
+import org.jooq.Converter;
+import org.jooq.ConverterProvider;
+import org.jooq.exception.MappingException;
+import org.jspecify.annotations.Nullable;
+
+import java.lang.invoke.MethodType;
+import java.util.Objects;
+
+/**
+ * Converts a program's own types for {@code fetchInto(Long.class)} and its like. jOOQ would give
+ * null, zero or their {@code toString}.
+ */
+record OwnConversions(ConverterProvider others) implements ConverterProvider {
+    @Override
+    @SuppressWarnings("NullAway") // jOOQ's converters may give null.
+    public <T, U> @Nullable Converter<T, U> provide(Class<T> from, Class<U> to) {
+        if (isKnown(from)
+                || to.isAssignableFrom(from)
+                || !to.getPackageName().startsWith("java.")) {
+            return others.provide(from, to);
+        }
+        if (PlainValues.isValueType(from)) {
+            return Converter.from(
+                    from,
+                    to,
+                    value -> converted(value == null ? null : PlainValues.component(value), to));
+        }
+        var usual = others.provide(from, to);
+        var boxed = MethodType.methodType(to).wrap().returnType();
+        if (usual == null || !Number.class.isAssignableFrom(boxed)) {
+            return usual;
+        }
+        return Converter.from(
+                from,
+                to,
+                value -> {
+                    if (value != null
+                            && Objects.requireNonNull(others.provide(from, boxed)).from(value)
+                                    == null) {
+                        throw new MappingException(
+                                "a %s is no %s: fetch it as itself, or select the stored value with coerce"
+                                        .formatted(from.getName(), to.getName()));
+                    }
+                    return usual.from(value);
+                });
+    }
+
+    private static boolean isKnown(Class<?> type) {
+        return type.getName().startsWith("java.")
+                || type.getName().startsWith("org.jooq.")
+                || type.isEnum()
+                || type.isArray();
+    }
+
+    @SuppressWarnings("unchecked") // The converter is one from the value's class.
+    private <U> @Nullable U converted(@Nullable Object value, Class<U> to) {
+        var converter =
+                provide((Class<Object>) (value == null ? String.class : value.getClass()), to);
+        if (converter == null) {
+            throw new MappingException("the value of this column is no " + to.getName());
+        }
+        return converter.from(value);
+    }
+}

@@ -1,0 +1,195 @@
+package io.doudou.data;
+
+import io.doudou.call.Tenant;
+import io.doudou.data.sql.Jdbc;
+import io.doudou.data.sql.Proxies;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.ScopedValue.CallableOp;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.regex.Pattern;
+
+/**
+ * A connection to PostgreSQL that tells the current tenant to the policies of row security, before
+ * each statement that needs it.
+ *
+ * <p>The setting is always local to a transaction, so no later borrower gets it, also behind
+ * PgBouncer. Outside a transaction, a query carries it in the same round trip, and other statements
+ * get a transaction of their own. Thread-safe, because a test's threads share one connection.
+ */
+final class TenantConnection implements InvocationHandler {
+    /** The name of the setting. */
+    static final String SETTING = "doudou.tenant";
+
+    /** These neither end a transaction nor undo a setting. */
+    private static final Pattern PLAIN =
+            Pattern.compile("(?is)[\\s(]*(select|insert|update|delete|merge|with)\\b[^;]*;?\\s*");
+
+    private static final Pattern OWN_TRANSACTIONS =
+            Pattern.compile(
+                    "(?is)\\s*(begin|start|vacuum|discard|reindex|(create|drop)\\s+(database|(unique\\s+)?index\\s+concurrently))\\b");
+    private static final Pattern FIRST_IN_TRANSACTION =
+            Pattern.compile("(?is)\\s*set\\s+transaction\\b");
+
+    private final Connection connection;
+    private final Connection driver;
+    private final boolean isShared;
+
+    /** The setting in the open transaction; null if it is not known. */
+    private @Nullable String known;
+
+    /** Whether the open transaction may have a setting. */
+    private boolean mayBeSet = true;
+
+    private TenantConnection(Connection connection, boolean isShared) throws SQLException {
+        this.connection = connection;
+        this.driver = ConnectionPool.driverConnection(connection);
+        this.isShared = isShared;
+    }
+
+    /**
+     * @param isShared whether a pooler may hand over a session in which others have left a setting
+     */
+    static Connection of(Connection connection, boolean isShared) throws SQLException {
+        return Proxies.proxy(Connection.class, new TenantConnection(connection, isShared));
+    }
+
+    /** The connection behind this proxy; the same one if it is no such proxy. */
+    static Connection target(Connection connection) {
+        return connection instanceof Proxy
+                        && Proxy.getInvocationHandler(connection) instanceof TenantConnection own
+                ? own.connection
+                : connection;
+    }
+
+    @Override
+    public @Nullable Object invoke(
+            Object proxy, Method method, @Nullable Object @Nullable [] arguments) throws Throwable {
+        var sql = arguments != null && arguments[0] instanceof String text ? text : "";
+        if (method.getName().equals("equals") && arguments != null) {
+            return arguments[0] instanceof Connection other && target(other).equals(connection);
+        }
+        if (method.getName().equals("prepareStatement")
+                && method.getParameterCount() == 1
+                && isLoneQuery(sql)) {
+            return TenantQuery.of((Connection) proxy, connection, sql, this::forget);
+        }
+        if (method.getName().equals("rollback")) {
+            undo();
+        }
+        var result = Proxies.call(connection, method, arguments);
+        return result instanceof Statement statement
+                ? watched((Connection) proxy, statement, sql)
+                : result;
+    }
+
+    private boolean isLoneQuery(String sql) throws SQLException {
+        return sql.regionMatches(true, 0, "select", 0, "select".length())
+                && Tenant.find().isPresent()
+                && connection.getAutoCommit();
+    }
+
+    private Statement watched(Connection proxy, Statement statement, String prepared) {
+        return Proxies.proxy(
+                Proxies.kind(statement),
+                (_, method, arguments) -> {
+                    if (!method.getName().startsWith("execute")) {
+                        return method.getName().equals("getConnection")
+                                ? proxy
+                                : Proxies.call(statement, method, arguments);
+                    }
+                    var sql =
+                            arguments != null && arguments[0] instanceof String text
+                                    ? text
+                                    : prepared;
+                    return execute(sql, () -> Proxies.call(statement, method, arguments));
+                });
+    }
+
+    /** The value of the setting for the current work; empty without a tenant. */
+    static String wanted() {
+        return Tenant.find().map(Tenant::id).orElse("");
+    }
+
+    private synchronized @Nullable Object execute(
+            String sql, CallableOp<@Nullable Object, Throwable> statement) throws Throwable {
+        var engine = Dialect.POSTGRES.engine();
+        boolean isOpen = engine.isInTransaction(driver);
+        if (!isOpen) {
+            mayBeSet = isShared;
+            undo();
+        }
+        var wanted = wanted();
+        if (!wanted.equals(known)) {
+            if (!isOpen && connection.getAutoCommit()) {
+                return OWN_TRANSACTIONS.matcher(sql).lookingAt()
+                        ? statement.call()
+                        : inTransaction(wanted, statement);
+            }
+            if (!FIRST_IN_TRANSACTION.matcher(sql).lookingAt()
+                    && engine.commitRefusal(connection).isEmpty()) {
+                set(wanted);
+            }
+        }
+        try {
+            return statement.call();
+        } finally {
+            if (mayBeSet && !PLAIN.matcher(sql).matches()) {
+                undo();
+            }
+        }
+    }
+
+    private @Nullable Object inTransaction(
+            String wanted, CallableOp<@Nullable Object, Throwable> statement) throws Throwable {
+        connection.setAutoCommit(false);
+        Object result;
+        try {
+            set(wanted);
+            result = statement.call();
+        } catch (Throwable failure) {
+            abandon(failure);
+            throw failure;
+        }
+        try {
+            connection.commit();
+        } catch (SQLException failure) {
+            abandon(failure);
+            throw failure;
+        }
+        connection.setAutoCommit(true);
+        return result;
+    }
+
+    private void abandon(Throwable failure) {
+        try {
+            connection.rollback();
+            connection.setAutoCommit(true);
+        } catch (SQLException lost) {
+            failure.addSuppressed(lost);
+        }
+    }
+
+    /** Unlike a query, it takes no snapshot. An id has no quote or backslash. */
+    private void set(String tenant) throws SQLException {
+        forget();
+        Jdbc.execute(connection, "set local %s = '%s'".formatted(SETTING, tenant));
+        known = tenant;
+    }
+
+    private synchronized void forget() {
+        mayBeSet = true;
+        known = null;
+    }
+
+    /** After a rollback to a savepoint, the setting may have any earlier value. */
+    private synchronized void undo() {
+        known = mayBeSet ? null : "";
+    }
+}

@@ -1,0 +1,199 @@
+package io.doudou.data;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.doudou.call.Tenant;
+import io.doudou.data.schema.Catalog;
+import io.doudou.data.schema.Planner;
+import io.doudou.data.schema.RecordDescription;
+import io.doudou.data.schema.Tables;
+import io.doudou.data.sql.Jdbc;
+import io.doudou.data.tenant.Cart;
+import io.doudou.data.tenant.Note;
+import io.doudou.data.tenant.NoteDao;
+import io.doudou.testkit.LogLines;
+
+import org.flywaydb.core.Flyway;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+
+/** On PostgreSQL, plain SQL sees one tenant too: as the table's owner, and behind PgBouncer. */
+@Tag("system")
+class RowSecurityTest {
+    private static final String TEXTS = "select text from note where id > ? order by id";
+
+    private final String owner = "owner_" + UUID.randomUUID().toString().replace("-", "");
+    private final String url = Databases.create(Dialect.POSTGRES);
+
+    @TempDir private Path folder;
+
+    @BeforeEach
+    void createOwner() throws SQLException {
+        try (var admin = DriverManager.getConnection(url)) {
+            Jdbc.execute(
+                    admin, "create user %1$s; grant all on schema public to %1$s".formatted(owner));
+        }
+    }
+
+    private Database open(String address) {
+        var database = Database.at(address);
+        Tables.update(database, Note.class, Cart.class);
+        var notes = NoteDao.of(database);
+        Tenant.of("a").run(() -> notes.insert(new Note(1, null, "c", "of a", null, null)));
+        Tenant.of("b").run(() -> notes.insert(new Note(2, null, "c", "of b", null, null)));
+        return database;
+    }
+
+    private Database openAsOwner() {
+        return open(url.replace("user=postgres", "user=" + owner));
+    }
+
+    @Test
+    void eachWayToRunSqlSeesOnlyItsTenantBehindAPooler() throws Exception {
+        try (var pooler = new PgBouncer(folder, url, owner);
+                var database = open(pooler.url())) {
+            Bounded.all(
+                    Stream.of("a", "b", "a", "b")
+                            .<Callable<Boolean>>map(
+                                    id ->
+                                            () -> {
+                                                for (int i = 0; i < 10; i++) {
+                                                    assertThat(
+                                                                    Tenant.of(id)
+                                                                            .call(
+                                                                                    () ->
+                                                                                            inEachWay(
+                                                                                                    database)))
+                                                            .containsOnly(List.of("of " + id));
+                                                    assertThatThrownBy(() -> texts(database))
+                                                            .hasMessageContaining(
+                                                                    "tenant_is_missing");
+                                                }
+                                                return true;
+                                            })
+                            .toList());
+        }
+    }
+
+    private static List<List<String>> inEachWay(Database database) throws SQLException {
+        assertThat(database.jooq().execute("update note set code = code")).isOne();
+        try (var connection = database.dataSource().getConnection()) {
+            var ofLibrary = texts(connection);
+            return List.of(
+                    ofLibrary,
+                    texts(database),
+                    database.jooq().fetch(TEXTS, 0).getValues(0, String.class),
+                    database.jooq().fetch("/* a comment */ " + TEXTS, 0).getValues(0, String.class),
+                    database.transaction(
+                            Transaction.PLAIN.isolated(Transaction.Isolation.REPEATABLE_READ),
+                            () -> texts(database)));
+        }
+    }
+
+    @Test
+    void aTransactionFollowsTheTenantThroughSavepoints() {
+        try (var database = openAsOwner()) {
+            database.transaction(
+                    () -> {
+                        assertThat(Tenant.of("a").call(() -> texts(database)))
+                                .containsExactly("of a");
+                        assertThatThrownBy(
+                                        () ->
+                                                Tenant.of("b")
+                                                        .run(
+                                                                () ->
+                                                                        database.transaction(
+                                                                                () -> {
+                                                                                    assertThat(
+                                                                                                    texts(
+                                                                                                            database))
+                                                                                            .containsExactly(
+                                                                                                    "of b");
+                                                                                    database.jooq()
+                                                                                            .execute(
+                                                                                                    "update"
+                                                                                                        + " note"
+                                                                                                        + " set tenant"
+                                                                                                        + " = 'a',"
+                                                                                                        + " code"
+                                                                                                        + " = 'd'");
+                                                                                })))
+                                .hasMessageContaining("row-level security");
+                        assertThat(Tenant.of("b").call(() -> texts(database)))
+                                .containsExactly("of b");
+                        assertThat(Tenant.ALL.call(() -> texts(database)))
+                                .containsExactly("of a", "of b");
+                        assertThatThrownBy(() -> texts(database))
+                                .hasMessageContaining("tenant_is_missing");
+                    });
+        }
+    }
+
+    @Test
+    void theSchemaToolsSeeAllRowsAndPlanNothingTwice() throws SQLException {
+        try (var log = new LogLines("io.doudou.data");
+                var _ = openAsOwner();
+                var connection =
+                        DriverManager.getConnection(url.replace("user=postgres", "user=" + owner));
+                var file = Note.class.getResourceAsStream("Note.table.json")) {
+            var planner = new Planner(Catalog.of(connection), new Planner.Terms(true, Map.of()));
+            var proposal = planner.propose(List.of(RecordDescription.parse(file.readAllBytes())));
+
+            assertThat(proposal.steps()).isEmpty();
+            assertThat(proposal.obstacles()).isEmpty();
+            assertThat(log.with("plain SQL sees")).isEmpty();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    @Test
+    void aMigrationChangesTheRowsOfAllTenants() throws Exception {
+        try (var database = openAsOwner()) {
+            Files.writeString(
+                    folder.resolve("V2__shout.sql"), "update note set text = upper(text);");
+            var flyway =
+                    Flyway.configure()
+                            .dataSource(url.replace("user=postgres", "user=" + owner), null, null)
+                            .locations("filesystem:" + folder)
+                            .baselineOnMigrate(true);
+            MigrationsOfAllTenants.addTo(flyway, Flyway.class.getClassLoader());
+
+            flyway.load().migrate();
+
+            assertThat(Tenant.ALL.call(() -> texts(database))).containsExactly("OF A", "OF B");
+        }
+    }
+
+    @Test
+    void aUserThatBypassesRowSecurityIsNamed() {
+        try (var log = new LogLines("io.doudou.data");
+                var _ = open(url)) {
+            assertThat(log.with("the database user postgres bypasses row security")).hasSize(1);
+        }
+    }
+
+    private static List<String> texts(Database database) {
+        return database.jdbc(RowSecurityTest::texts);
+    }
+
+    private static List<String> texts(Connection connection) throws SQLException {
+        return Jdbc.query(connection, TEXTS, row -> row.getString(1), 0L);
+    }
+}

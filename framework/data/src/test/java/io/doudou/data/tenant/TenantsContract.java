@@ -1,0 +1,286 @@
+package io.doudou.data.tenant;
+
+import static io.doudou.data.tenant.NoteTable.NOTE;
+import static io.doudou.testkit.Eventually.eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.doudou.broker.Broker;
+import io.doudou.broker.Message;
+import io.doudou.broker.SubscriptionOptions;
+import io.doudou.call.Caller;
+import io.doudou.call.Tenant;
+import io.doudou.call.once.OnceKey;
+import io.doudou.call.once.OnceStore;
+import io.doudou.data.Bounded;
+import io.doudou.data.Dao;
+import io.doudou.data.Database;
+import io.doudou.data.DatabaseOptions;
+import io.doudou.data.Databases;
+import io.doudou.data.Dialect;
+import io.doudou.data.TransactionConflict;
+import io.doudou.data.ValueRefused;
+import io.doudou.data.inbox.Inbox;
+import io.doudou.data.outbox.Outbox;
+import io.doudou.data.schema.Tables;
+import io.doudou.option.Settings;
+import io.doudou.time.Ticker;
+
+import org.jooq.Query;
+import org.jooq.ResultQuery;
+import org.jooq.SQLDialect;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+
+/** Two tenants share tables, a small pool, an outbox and an inbox, on each database. */
+abstract class TenantsContract {
+    private static final long SEED = 20270101;
+    private static final int ROUNDS = 8;
+
+    /** They differ only in case, which MySQL likes to ignore. */
+    private static final Tenant ACME = Tenant.of("acme");
+
+    private static final Tenant OTHER = Tenant.of("ACME");
+
+    @Parameter private Dialect dialect;
+    @AutoClose private Database database;
+    private NoteDao notes;
+
+    @BeforeEach
+    void open() {
+        database =
+                Database.of(
+                        Settings.none()
+                                .with(DatabaseOptions.URL, Databases.create(dialect))
+                                .with(DatabaseOptions.CONNECTIONS_MAX, 3));
+        Tables.update(database, Note.class, Cart.class, Stock.class);
+        notes = NoteDao.of(database);
+    }
+
+    @Test
+    void theRandomWorkUsesEveryMethodOfADao() {
+        var withoutRows = Set.of("containing", "ordered", "requestedPage");
+        assertThat(
+                        Stream.of(Dao.class.getDeclaredMethods())
+                                .filter(it -> Modifier.isPublic(it.getModifiers()))
+                                .map(Method::getName)
+                                .filter(it -> !withoutRows.contains(it)))
+                .hasSameElementsAs(new RandomWork("acme", SEED, database).methods().keySet());
+    }
+
+    @Test
+    void neitherTenantSeesOrChangesTheRowsOfTheOther() throws Exception {
+        var received = new ConcurrentLinkedQueue<String>();
+        try (var broker = Broker.inMemory(Ticker.system(), new Random(SEED));
+                var outbox = Outbox.of(database, broker);
+                var inbox = Inbox.of(database)) {
+            outbox.subscribe(
+                    "work",
+                    delivery ->
+                            received.add(
+                                    delivery.message().text()
+                                            + " as "
+                                            + Tenant.current()
+                                            + " sees "
+                                            + notes.selectAll().stream()
+                                                    .filter(
+                                                            it ->
+                                                                    !it.text()
+                                                                            .endsWith(
+                                                                                    delivery.message()
+                                                                                            .text()))
+                                                    .count()),
+                    SubscriptionOptions.queue("workers"));
+
+            Bounded.all(
+                    Stream.of(ACME, OTHER)
+                            .<Callable<Boolean>>map(
+                                    tenant ->
+                                            () ->
+                                                    tenant.call(
+                                                            () -> work(tenant.id(), outbox, inbox)))
+                            .toList());
+
+            eventually(() -> received.size() >= 2 * 2 * ROUNDS);
+        }
+        assertThat(received)
+                .as("seed " + SEED)
+                .containsOnly("acme as acme sees 0", "ACME as ACME sees 0");
+        assertThat(Tenant.ALL.call(() -> notes.selectAll()))
+                .isNotEmpty()
+                .allMatch(it -> it.text().endsWith(" by " + it.tenant()));
+    }
+
+    private boolean work(String tenant, Outbox outbox, Inbox inbox) throws Exception {
+        var work = new RandomWork(tenant, SEED + tenant.hashCode(), database);
+        var random = new Random(SEED - tenant.hashCode());
+        var steps = new ArrayList<>(work.methods().values());
+        steps.addAll(work.others());
+        for (int round = 0; round < ROUNDS; round++) {
+            Collections.shuffle(steps, random);
+            steps.forEach(TenantsContract::runUnlessDeadlocked);
+            outbox.publish("work", Message.of(tenant));
+            outbox.after(Duration.ofMillis(1)).publish("work", Message.of(tenant));
+            var key =
+                    new OnceKey(
+                            OnceKey.Kind.CALL,
+                            "POST /work",
+                            "",
+                            "key " + round / 2,
+                            new byte[] {7});
+            var outcome = inbox.run(key, () -> tenant.getBytes(UTF_8));
+            assertThat(outcome)
+                    .isInstanceOf(round % 2 == 0 ? OnceStore.Done.class : OnceStore.Repeated.class);
+        }
+        return true;
+    }
+
+    /** InnoDB's locks cover the gaps beside a key, so it may roll back one of two writers. */
+    private static void runUnlessDeadlocked(Runnable step) {
+        try {
+            step.run();
+        } catch (TransactionConflict rolledBack) {
+            assertThat(rolledBack).hasMessageContaining("Deadlock found");
+        }
+    }
+
+    @Test
+    void withoutATenantEveryMethodFails() {
+        var work = new RandomWork("acme", SEED, database);
+        for (var step :
+                Stream.concat(work.methods().values().stream(), work.others().stream()).toList()) {
+            assertThatIllegalStateException()
+                    .isThrownBy(step::run)
+                    .withMessageContaining("Tenant.of(id)");
+        }
+    }
+
+    @Test
+    void aRecordNamesNoOtherTenantAndAcrossAllItNamesItsOwn() {
+        var ofOther = new Note(1, "ACME", "a", "text", null, null);
+
+        assertThatThrownBy(() -> ACME.run(() -> notes.insert(ofOther)))
+                .isInstanceOf(ValueRefused.class);
+        assertThatIllegalStateException()
+                .isThrownBy(() -> Tenant.ALL.run(() -> notes.insert(Note.of(1, "a", "text"))));
+        Tenant.ALL.run(() -> notes.insert(ofOther));
+        ACME.run(() -> notes.insert(Note.of(2, "a", "the same code")));
+        var cart =
+                Tenant.ALL.call(
+                        () ->
+                                CartDao.of(database)
+                                        .insert(
+                                                new Cart(
+                                                        1,
+                                                        "acme",
+                                                        "c",
+                                                        List.of(new Cart.Item(0, "i")),
+                                                        List.of())));
+
+        assertThat(OTHER.call(() -> notes.selectAll())).extracting(Note::id).containsExactly(1L);
+        assertThat(ACME.call(() -> CartDao.of(database).selectAll())).containsExactly(cart);
+        assertThat(Tenant.ALL.call(notes::countAll)).isEqualTo(2);
+    }
+
+    @Test
+    void aTenantInTheKeyGivesEachTheSameKeys() {
+        var stock = StockDao.of(database);
+        Tenant.of("7").run(() -> stock.upsert(new Stock(0, "tea", 1, 0)));
+        Tenant.of("8").run(() -> stock.upsert(new Stock(0, "tea", 2, 0)));
+        Tenant.of("8").run(() -> stock.update(new Stock(0, "tea", 3, 0)));
+
+        assertThat(Tenant.ALL.call(() -> stock.selectAll()))
+                .containsExactlyInAnyOrder(new Stock(7, "tea", 1, 0), new Stock(8, "tea", 3, 1));
+        assertThatIllegalStateException()
+                .isThrownBy(() -> Tenant.of("07").run(stock::countAll))
+                .withMessageContaining("leading zeros");
+    }
+
+    @Test
+    void whatJooqCannotLimitIsRejected() {
+        var jooq = database.jooq();
+        var alias = NOTE.as("n");
+        OTHER.run(() -> notes.insert(Note.of(1, "a", "text")));
+        List<Query> queries =
+                List.of(
+                        jooq.insertInto(NOTE).set(NOTE.ID, 2L),
+                        jooq.insertInto(alias).set(alias.ID, 2L),
+                        jooq.truncate(NOTE),
+                        jooq.update(NOTE).set(NOTE.TENANT, "ACME"),
+                        jooq.mergeInto(NOTE)
+                                .using(DSL.selectOne())
+                                .on(DSL.trueCondition())
+                                .whenMatchedThenUpdate()
+                                .set(NOTE.TEXT, "x"));
+
+        for (var query : queries) {
+            assertThatThrownBy(() -> ACME.run(query::execute)).hasMessageContaining("has tenants");
+            assertThatThrownBy(() -> ACME.run(() -> jooq.batch(List.of(query)).execute()))
+                    .hasMessageContaining("has tenants");
+        }
+    }
+
+    @Test
+    void noFormOfATableInAQueryShowsAnotherTenant() {
+        var jooq = database.jooq();
+        OTHER.run(() -> notes.insert(Note.of(1, "a", "secret")));
+        ACME.run(() -> notes.insert(Note.of(2, "b", "own")));
+        var one = DSL.selectOne().asTable("one");
+        var all = DSL.name("everything").as(DSL.selectFrom(NOTE));
+        List<ResultQuery<?>> queries =
+                List.of(
+                        jooq.selectFrom(NOTE.where(NOTE.ID.gt(0L))),
+                        jooq.selectFrom(NOTE.as(DSL.name("n"))),
+                        jooq.select(NOTE.TEXT).from(one.leftJoin(NOTE).on(DSL.trueCondition())),
+                        jooq.select(NOTE.TEXT).from(NOTE.rightJoin(one).on(DSL.trueCondition())),
+                        jooq.select(NOTE.TEXT).from(one.crossJoin(NOTE)),
+                        jooq.select(DSL.val("own")).union(DSL.select(NOTE.TEXT).from(NOTE)),
+                        jooq.with(all).selectFrom(all),
+                        jooq.resultQuery("select * from {0}", NOTE));
+
+        for (var query : queries) {
+            var seen = new AtomicReference<>("");
+            var failure =
+                    catchThrowable(() -> seen.set(ACME.call(() -> query.fetch().formatCSV())));
+            assertThat(failure == null ? seen.get() : failure.getMessage())
+                    .as(DSL.using(SQLDialect.DEFAULT).render(query))
+                    .doesNotContain("secret")
+                    .containsAnyOf("own", "has tenants");
+        }
+    }
+
+    @Test
+    void theActorsOfWritesFillThemselves() {
+        Caller.named("ada").withTenant(ACME).run(() -> notes.insert(Note.of(1, "a", "first")));
+        Caller.named("grace")
+                .withTenant(ACME)
+                .run(() -> Caller.PROGRAM.run(() -> notes.upsert(Note.of(1, "a", "second"))));
+
+        assertThat(ACME.call(() -> notes.get(1L)))
+                .contains(new Note(1, "acme", "a", "second", "ada", "grace"));
+        ACME.run(() -> notes.updating().set(NOTE.TEXT, "third").execute());
+        assertThat(ACME.call(() -> notes.get(1L)))
+                .contains(new Note(1, "acme", "a", "third", "ada", "(program)"));
+    }
+}
