@@ -25,18 +25,19 @@ import java.util.Map;
 class FilterTest {
 
     // region: filter
-    /** Rejects requests without a tenant, and passes the tenant to the handler. */
-    static final class TenantFilter implements Filter {
+    /** Rejects requests without a channel, and passes the channel to the handler. */
+    static final class ChannelFilter implements Filter {
 
         @Override
         public Response filter(Request request, Handler next) throws Exception {
-            var tenant =
+            var channel =
                     request.headers()
-                            .first("X-Tenant")
-                            .orElseThrow(() -> new Fault(400, "tenant.missing", "Send X-Tenant."));
+                            .first("X-Channel")
+                            .orElseThrow(
+                                    () -> new Fault(400, "channel.missing", "Send X-Channel."));
             var response =
-                    CallScope.current().with("tenant", tenant).call(() -> next.handle(request));
-            return response.with("X-Served-For", tenant);
+                    CallScope.current().with("channel", channel).call(() -> next.handle(request));
+            return response.with("X-Served-For", channel);
         }
     }
 
@@ -44,26 +45,26 @@ class FilterTest {
 
     @Test
     void aFilterRefusesRequestsAndChangesResponses() throws Exception {
-        // region: tenant
+        // region: channel
         HelloService hello =
                 name -> {
-                    var tenant = CallScope.current().metadata().get("tenant");
-                    return new HelloService.Greeting("Hello, " + name + " of " + tenant + "!");
+                    var channel = CallScope.current().metadata().get("channel");
+                    return new HelloService.Greeting("Hello, " + name + " of " + channel + "!");
                 };
         // endregion
         try (var app = Application.onFreePort(Settings.none())) {
             // region: add
-            app.filter(new TenantFilter()).serve(HelloServiceRoutes.of(hello)).start();
+            app.filter(new ChannelFilter()).serve(HelloServiceRoutes.of(hello)).start();
             // endregion
             var request = HttpRequest.newBuilder(URI.create(app.address() + "/greeting?name=Ada"));
             try (var http = HttpClient.newHttpClient()) {
                 assertThat(http.send(request.build(), BodyHandlers.ofString()).statusCode())
                         .isEqualTo(400);
 
-                request.header("X-Tenant", "Acme");
+                request.header("X-Channel", "Web");
                 var served = http.send(request.build(), BodyHandlers.ofString());
-                assertThat(served.body()).contains("Hello, Ada of Acme!");
-                assertThat(served.headers().firstValue("X-Served-For")).hasValue("Acme");
+                assertThat(served.body()).contains("Hello, Ada of Web!");
+                assertThat(served.headers().firstValue("X-Served-For")).hasValue("Web");
             }
         }
     }
@@ -72,7 +73,7 @@ class FilterTest {
     void aFilterMayBelongToOneServiceAndAnotherToItsCalls() {
         var calls = new ArrayList<String>();
         try (var app = Application.onFreePort(Settings.none())) {
-            app.serve(HelloServiceRoutes.of(new Hello()).filtered(new TenantFilter())).start();
+            app.serve(HelloServiceRoutes.of(new Hello()).filtered(new ChannelFilter())).start();
             try (var caller =
                     Application.with(
                             Settings.load(
@@ -82,7 +83,7 @@ class FilterTest {
                 // region: call
                 caller.callFilter(
                         (attempt, next) -> {
-                            attempt.header("X-Tenant", "Acme");
+                            attempt.header("X-Channel", "Web");
                             next.run();
                             calls.add(attempt.method() + " " + attempt.status());
                         });
@@ -93,7 +94,7 @@ class FilterTest {
                 assertThat(calls).hasSize(1);
             }
             assertThatThrownBy(() -> HelloServiceClient.of(app).getGreeting("Ada"))
-                    .isEqualTo(new Fault(400, "tenant.missing", "Send X-Tenant."));
+                    .isEqualTo(new Fault(400, "channel.missing", "Send X-Channel."));
         }
     }
 }

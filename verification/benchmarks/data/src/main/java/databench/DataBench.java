@@ -25,7 +25,7 @@ import java.util.stream.IntStream;
  * CPU time, wall-clock time and allocated bytes as medians of all rounds, and the p99 latency.
  *
  * <pre>{@code
- * dev/bench data [ROUNDS] [--only h2,postgres,insert,batch,get,select,page,service,outbox,once,orders,wrapped] [--alone] [--record]
+ * dev/bench data [ROUNDS] [--only h2,postgres,insert,batch,get,select,page,service,outbox,once,orders,wrapped,tenant] [--alone] [--record]
  * }</pre>
  *
  * <p>{@code --alone} leaves out jOOQ and Hibernate.
@@ -40,7 +40,7 @@ public final class DataBench {
     private static final List<String> SCENARIOS =
             List.of(
                     "insert", "batch", "get", "select", "page", "service", "outbox", "once",
-                    "orders", "wrapped");
+                    "orders", "wrapped", "tenant");
     private static final List<String> WRITING = List.of("insert", "batch");
 
     private final int rounds;
@@ -138,6 +138,15 @@ public final class DataBench {
             }
             if (isWanted("wrapped", SCENARIOS)) {
                 wrapped(system, database, jdbc);
+            }
+            if (isWanted("tenant", SCENARIOS)) {
+                new TenantCost(url, rounds)
+                        .measure()
+                        .forEach(
+                                (scenario, ratio) ->
+                                        printResult(
+                                                "data.%s.tenant.%s=%.2f"
+                                                        .formatted(system, scenario, ratio)));
             }
             if (isWanted("outbox", SCENARIOS)) {
                 outbox(system, database);

@@ -1,0 +1,12 @@
+package databench;
+
+import jakarta.persistence.Id;
+import jakarta.persistence.Index;
+import jakarta.persistence.Table;
+
+import java.math.BigDecimal;
+
+/** As {@link Listing}, for a program that writes the condition by hand. */
+@Table(indexes = @Index(columnList = "merchant"))
+public record PlainListing(
+        @Id long id, String merchant, String title, BigDecimal price, int stock) {}
