@@ -5,6 +5,7 @@ module io.doudou.http.syntax {
             io.doudou.http.api,
             io.doudou.http.server;
     exports io.doudou.http.items to
+            io.doudou.app,
             io.doudou.gateway,
             io.doudou.http.api,
             io.doudou.http.client,
