@@ -16,5 +16,9 @@ public record Stage(
         @OneToMany List<Project.Step> steps,
         @OneToMany List<Project.Label> labels) {
 
-    public record Goal(int points) {}
+    public record Goal(int points, boolean isMet) {
+        Goal(int points) {
+            this(points, false);
+        }
+    }
 }
