@@ -67,7 +67,6 @@
     <dependency>
       <groupId>io.doudou</groupId>
       <artifactId>doudou-management</artifactId>
-      <scope>runtime</scope>
     </dependency>
     <!-- For doudou run; the command doudou gateway starts a JVM of its own. -->
     <dependency>
