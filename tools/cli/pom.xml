@@ -67,6 +67,7 @@
     <dependency>
       <groupId>io.doudou</groupId>
       <artifactId>doudou-management</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <!-- For doudou run; the command doudou gateway starts a JVM of its own. -->
     <dependency>

@@ -9,7 +9,6 @@ function say(text) {
   document.getElementById('state').textContent = text;
 }
 
-// region: watch
 function watch() {
   const orders = new EventSource('order-changes');
   orders.onopen = () => say('live');
@@ -20,6 +19,5 @@ function watch() {
     setTimeout(watch, 500 + Math.random() * 1000);
   };
 }
-// endregion
 
 watch();

@@ -39,7 +39,7 @@ public interface TypeService {
 
     void postStream(InputStream in); // ! java.io.InputStream cannot be serialized: write Upload to receive a file, Download to send one
 
-    void postClass(Mutable value); // ! types.TypeService.Mutable cannot be serialized: write a record with the same parts
+    void postClass(Mutable value); // ! types.TypeService.Mutable cannot be serialized: write a record with the same parts, or a ValueConverter that @ConvertedBy names
 
     void postInterface(Open value); // ! types.TypeService.Open cannot be serialized: write a record, or make it a sealed interface of records
 

@@ -21,7 +21,7 @@ final class InFlight implements Filter {
     public Response filter(Request request, Handler next) throws Exception {
         add(1);
         try {
-            return streams.watch(next.handle(request));
+            return next.handle(request);
         } finally {
             add(-1);
         }
@@ -37,6 +37,11 @@ final class InFlight implements Filter {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** A filter for the inside of all others, which may hide what a response streams. */
+    Filter streams() {
+        return (request, next) -> streams.watch(next.handle(request));
     }
 
     /** Ends the responses that still stream values. */

@@ -27,6 +27,7 @@ final class LiveReload implements Host {
         }
         var inFlight = new InFlight();
         plan.outerFilters().addFirst(_ -> inFlight);
+        plan.changeServices(routes -> routes.filtered(inFlight.streams()));
         plan.lend(
                 (server, option) ->
                         port.attach(

@@ -2,12 +2,17 @@ package io.doudou.app;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.codec.JsonCodec;
+import io.doudou.codec.JsonReader;
+import io.doudou.codec.JsonWriter;
 import io.doudou.http.Body;
 import io.doudou.http.Filter;
 import io.doudou.http.Handler;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.MediaType;
+import io.doudou.http.Response;
 import io.doudou.http.Route;
+import io.doudou.http.Routes;
 import io.doudou.http.StuckHandler;
 import io.doudou.http.dispatch.FilterSettings;
 import io.doudou.http.server.Listening;
@@ -15,6 +20,7 @@ import io.doudou.http.server.RawHttp2;
 import io.doudou.http.server.RunningServer;
 import io.doudou.http.server.ServerParts;
 import io.doudou.option.Settings;
+import io.doudou.stream.Feed;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AfterEach;
@@ -110,6 +116,41 @@ class LivePortTest {
             assertThat(connection.get(3, "/").next(RawHttp2.DATA).text()).isEqualTo("two");
             handler.release(RunningServer.text("slow"));
             assertThat(connection.next(RawHttp2.DATA).text()).isEqualTo("slow");
+        }
+    }
+
+    @Test
+    void aStreamOfValuesEndsWithTheCodeThatFeedsIt() throws Exception {
+        var feed = new Feed<String>();
+        var route =
+                Route.of(
+                                "watch",
+                                "GET",
+                                "/",
+                                request ->
+                                        Response.items(
+                                                request,
+                                                JsonCodec.of(JsonReader::string, JsonWriter::value),
+                                                feed.watch(_ -> true, () -> List.of("first"))))
+                        .producing(MediaType.ITEMS);
+        live.hold();
+        live.stop();
+        live.run(
+                () ->
+                        Application.with(FREE_PORT)
+                                .serve(Routes.of("feed", LivePortTest.class).route(route))
+                                .start());
+        var events =
+                client.send(
+                        request().header("Accept", "text/event-stream").build(),
+                        HttpResponse.BodyHandlers.ofLines());
+
+        live.stop();
+
+        try (var lines = events.body()) {
+            assertThat(CompletableFuture.supplyAsync(lines::toList).get(1, TimeUnit.MINUTES))
+                    .contains("event: error")
+                    .anyMatch(line -> line.contains("server.stopping"));
         }
     }
 

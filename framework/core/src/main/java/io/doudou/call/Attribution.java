@@ -95,6 +95,24 @@ public record Attribution(@Nullable Tenant tenant, String cause, boolean isActor
         return of(after).withActorSent(isActorSent);
     }
 
+    /**
+     * Returns an action that has the tenant of the current work, in whichever work it runs later.
+     */
+    public static Runnable keepingTenant(Runnable action) {
+        var tenant = of(CallScope.current()).tenant;
+        return () -> {
+            var scope = CallScope.current();
+            of(scope)
+                    .withTenant(tenant)
+                    .in(scope)
+                    .call(
+                            () -> {
+                                action.run();
+                                return true;
+                            });
+        };
+    }
+
     /** Returns the scope with this attribution. */
     public CallScope in(CallScope scope) {
         return equals(of(scope))

@@ -103,7 +103,7 @@ public final class Column<T> {
 
     /** Returns a copy that has the tenant of the row. */
     public Column<T> tenant() {
-        TenantColumn.noteDeclared();
+
         return with(Trait.TENANT);
     }
 

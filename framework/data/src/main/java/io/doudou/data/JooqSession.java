@@ -36,6 +36,7 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
                         .onEnd(JooqSession::requireNotLeftOpen));
         configuration.set(new OwnConversions(configuration.converterProvider()));
         configuration.setAppending(checks);
+        configuration.setAppending(TenantQueries.keptStatements());
 
         configuration.set(new JooqExecutors(transactions, configuration.executorProvider()));
         return new JooqContext(configuration);
@@ -68,8 +69,8 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
         if (dialect == Dialect.SQLITE) {
             configuration.set(new SqliteExpressions());
         }
-        new TenantQueries(dialect).addTo(configuration);
-        return configuration;
+        // Any query may be the first to name a table with tenants.
+        return configuration.setAppending(new TenantQueries(dialect));
     }
 
     private static void noteLoan(ExecuteContext context) {

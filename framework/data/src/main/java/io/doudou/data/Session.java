@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import io.doudou.call.Attribution;
 import io.doudou.data.Transaction.Isolation;
 import io.doudou.data.engine.FailureCodes;
 import io.doudou.data.engine.Interrupts;
@@ -345,7 +346,7 @@ final class Session {
     }
 
     void afterCommit(Runnable action) {
-        afterCommit.add(action);
+        afterCommit.add(Attribution.keepingTenant(action));
     }
 
     /** The number of actions so far, for {@link #keepActions}. */

@@ -18,21 +18,6 @@ import java.util.UUID;
 record TenantColumn(String table, Column<?> column, int index) {
     private static final UUID NIL = new UUID(0, 0);
 
-    /**
-     * Only ever becomes true, while the class of a table is initialized, and so before any query of
-     * it.
-     */
-    private static volatile boolean isAnyDeclared;
-
-    static void noteDeclared() {
-        isAnyDeclared = true;
-    }
-
-    /** Whether this process has a table with tenants. */
-    static boolean isAnyDeclared() {
-        return isAnyDeclared;
-    }
-
     /** Null if the table has no tenants. */
     static @Nullable TenantColumn of(String table, List<Column<?>> columns) {
         for (int i = 0; i < columns.size(); i++) {

@@ -13,6 +13,7 @@ import java.lang.reflect.Proxy;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
 /**
@@ -96,11 +97,14 @@ final class TenantConnection implements InvocationHandler {
     }
 
     private Statement watched(Connection proxy, Statement statement, String prepared) {
+        var ofBatch = new AtomicReference<@Nullable String>();
         return Proxies.proxy(
                 Proxies.kind(statement),
                 (_, method, arguments) -> {
-                    if (!method.getName().startsWith("execute")) {
-                        return method.getName().equals("getConnection")
+                    var name = method.getName();
+                    var tenant = name.endsWith("Batch") ? tenantOfBatch(name, ofBatch) : null;
+                    if (!name.startsWith("execute")) {
+                        return name.equals("getConnection")
                                 ? proxy
                                 : Proxies.call(statement, method, arguments);
                     }
@@ -108,8 +112,26 @@ final class TenantConnection implements InvocationHandler {
                             arguments != null && arguments[0] instanceof String text
                                     ? text
                                     : prepared;
-                    return execute(sql, () -> Proxies.call(statement, method, arguments));
+                    return execute(
+                            sql,
+                            tenant == null ? wanted() : tenant,
+                            () -> Proxies.call(statement, method, arguments));
                 });
+    }
+
+    /** A batch runs for the tenant that has added to it, in whichever work it is sent. */
+    private static @Nullable String tenantOfBatch(
+            String method, AtomicReference<@Nullable String> ofBatch) throws SQLException {
+        if (!method.equals("addBatch")) {
+            return ofBatch.getAndSet(null);
+        }
+        var before = ofBatch.get();
+        if (before != null && !before.equals(wanted())) {
+            throw new SQLException(
+                    "a batch has one tenant: send it before the work of the next", "0A000");
+        }
+        ofBatch.set(wanted());
+        return before;
     }
 
     /** The value of the setting for the current work; empty without a tenant. */
@@ -118,14 +140,14 @@ final class TenantConnection implements InvocationHandler {
     }
 
     private synchronized @Nullable Object execute(
-            String sql, CallableOp<@Nullable Object, Throwable> statement) throws Throwable {
+            String sql, String wanted, CallableOp<@Nullable Object, Throwable> statement)
+            throws Throwable {
         var engine = Dialect.POSTGRES.engine();
         boolean isOpen = engine.isInTransaction(driver);
         if (!isOpen) {
             mayBeSet = isShared;
             undo();
         }
-        var wanted = wanted();
         if (!wanted.equals(known)) {
             if (!isOpen && connection.getAutoCommit()) {
                 return OWN_TRANSACTIONS.matcher(sql).lookingAt()

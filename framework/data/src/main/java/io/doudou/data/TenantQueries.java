@@ -2,22 +2,18 @@ package io.doudou.data;
 
 import io.doudou.call.Tenant;
 
-import org.jooq.Configuration;
-import org.jooq.ExecuteContext;
 import org.jooq.ExecuteListener;
+import org.jooq.Field;
 import org.jooq.QualifiedAsterisk;
 import org.jooq.Select;
 import org.jooq.Table;
 import org.jooq.TableField;
 import org.jooq.VisitContext;
 import org.jooq.VisitListener;
-import org.jooq.VisitListenerProvider;
 import org.jooq.impl.DSL;
-import org.jooq.impl.DefaultConfiguration;
 import org.jooq.impl.QOM;
 import org.jspecify.annotations.Nullable;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -27,56 +23,7 @@ import java.util.stream.Stream;
  * delete by their {@link TenantRows}. A table with tenants that is rendered nevertheless stands in
  * a place that this class does not know, and its statement is rejected.
  */
-record TenantQueries(Dialect dialect) implements VisitListener, VisitListenerProvider {
-
-    /**
-     * Any listener slows rendering down, so a configuration gets this one only when the process has
-     * a table with tenants.
-     */
-    void addTo(Configuration configuration) {
-        addIfDue(configuration);
-        configuration.setAppending(
-                ExecuteListener.onStart(
-                        context -> {
-                            if (TenantColumn.isAnyDeclared() && !isIn(context.configuration())) {
-                                catchUp(configuration, context);
-                            }
-                        }));
-    }
-
-    private void catchUp(Configuration base, ExecuteContext context) {
-        addIfDue(base);
-        addIfDue(context.configuration());
-        var query = context.query();
-        if (query != null && query.configuration() != null) {
-            addIfDue(query.configuration());
-        } else {
-            // A batch hides its configuration.
-            var check =
-                    DSL.using(
-                            new DefaultConfiguration()
-                                    .set(dialect.jooq())
-                                    .set(
-                                            VisitListener.onVisitStart(
-                                                    TenantQueries::refuseUncovered)));
-            Stream.of(context.batchQueries()).filter(Objects::nonNull).forEach(check::render);
-        }
-    }
-
-    private synchronized void addIfDue(Configuration configuration) {
-        if (TenantColumn.isAnyDeclared() && !isIn(configuration)) {
-            configuration.setAppending((VisitListenerProvider) this);
-        }
-    }
-
-    private boolean isIn(Configuration configuration) {
-        return Arrays.asList(configuration.visitListenerProviders()).contains(this);
-    }
-
-    @Override
-    public VisitListener provide() {
-        return this;
-    }
+record TenantQueries(Dialect dialect) implements VisitListener {
 
     @Override
     public void visitStart(VisitContext visit) {
@@ -94,7 +41,7 @@ record TenantQueries(Dialect dialect) implements VisitListener, VisitListenerPro
     }
 
     private void limit(QOM.Update<?> update, VisitContext visit) {
-        update.$set().keySet().forEach(TenantQueries::refuseMove);
+        update.$set().keySet().forEach(target -> refuseMove(target, update.$table()));
         if (hides(update.$table()) || hides(update.$from())) {
             visit.queryPart(update.$table(limited(update.$table())).$from(limited(update.$from())));
         }
@@ -120,17 +67,49 @@ record TenantQueries(Dialect dialect) implements VisitListener, VisitListenerPro
         return tables.stream().<Table<?>>map(this::limited).toList();
     }
 
+    /** jOOQ moves the condition of a table to the {@code where} clause where it can. */
     private Table<?> limited(Table<?> table) {
         return switch (table) {
             case RecordTable<?> own when hides(own) ->
-                    TenantRows.of(own, Objects.requireNonNull(own.tenant()), dialect);
+                    new TenantRows(own).where(TenantRows.condition(own, dialect));
+            case QOM.QualifiedJoin<?, ?> join when hides(join) && !join.$using().isEmpty() ->
+                    limitedUsing(join);
+            // A derived table would lose its key, by which PostgreSQL lets a query group.
+            case QOM.LeftJoin<?> join
+                    when join.$table2() instanceof RecordTable<?> own && hides(own) ->
+                    limited(join.$table1())
+                            .leftJoin(new TenantRows(own))
+                            .on(DSL.and(join.$on(), TenantRows.condition(own, dialect)));
             case QOM.JoinTable<?, ?> join when hides(join) ->
                     join.$table1(limited(join.$table1())).$table2(limited(join.$table2()));
             default -> table;
         };
     }
 
-    /** Outside a from clause, a table is rendered for itself unless it qualifies a column. */
+    /**
+     * jOOQ's copy of a join loses {@code using}. Other kinds stay as they are, and so are rejected.
+     */
+    private Table<?> limitedUsing(QOM.QualifiedJoin<?, ?> join) {
+        var left = derived(join.$table1());
+        var right = derived(join.$table2());
+        return switch (join) {
+            case QOM.Join<?> _ -> left.join(right).using(join.$using());
+            case QOM.LeftJoin<?> _ -> left.leftJoin(right).using(join.$using());
+            case QOM.RightJoin<?> _ -> left.rightJoin(right).using(join.$using());
+            case QOM.FullJoin<?> _ -> left.fullJoin(right).using(join.$using());
+            default -> join;
+        };
+    }
+
+    private Table<?> derived(Table<?> table) {
+        return table instanceof RecordTable<?> own && hides(own)
+                ? DSL.selectFrom(limited(own)).asTable(own.getName())
+                : limited(table);
+    }
+
+    /**
+     * Outside a from clause, a table is rendered for itself unless it qualifies a column or a lock.
+     */
     private static void refuseUncovered(VisitContext visit) {
         if (visit.queryPart() instanceof RecordTable<?> table
                 && table.tenant() != null
@@ -152,18 +131,53 @@ record TenantQueries(Dialect dialect) implements VisitListener, VisitListenerPro
         return !visit.context().declareTables()
                 && Stream.of(visit.queryParts())
                         .anyMatch(
-                                it -> it instanceof TableField || it instanceof QualifiedAsterisk);
+                                it ->
+                                        it instanceof TableField
+                                                || it instanceof QualifiedAsterisk
+                                                || it.getClass().getSimpleName().equals("ForLock"));
     }
 
-    private static void refuseMove(Object target) {
+    private static void refuseMove(Object target, @Nullable Table<?> updated) {
         if (target instanceof org.jooq.Row row) {
-            row.fieldStream().forEach(TenantQueries::refuseMove);
-        } else if (target instanceof TableField<?, ?> field
-                && field.getTable() instanceof RecordTable<?> table
-                && table.declaration(field).filter(it -> it.is(Column.Trait.TENANT)).isPresent()
-                && hides(table)) {
-            throw refusal(table, "an update must not give a row to another");
+            row.fieldStream().forEach(field -> refuseMove(field, updated));
+        } else if (target instanceof Field<?> field) {
+            var owner =
+                    field instanceof TableField<?, ?> column
+                                    && column.getTable() instanceof RecordTable
+                            ? column.getTable()
+                            : updated;
+            if (owner instanceof RecordTable<?> table
+                    && hides(table)
+                    && Objects.requireNonNull(table.tenant())
+                            .column()
+                            .name()
+                            .equalsIgnoreCase(field.getName())) {
+                throw refusal(table, "an update must not give a row to another");
+            }
         }
+    }
+
+    /**
+     * Rejects the reuse of a kept statement in a tenant's work, because jOOQ would not render it
+     * again.
+     */
+    static ExecuteListener keptStatements() {
+        return ExecuteListener.onRenderStart(
+                        context -> {
+                            if (Tenant.find().isPresent()) {
+                                context.data(TenantQueries.class, true);
+                            }
+                        })
+                .onExecuteStart(
+                        context -> {
+                            if (Tenant.find().isPresent()
+                                    && context.data(TenantQueries.class) == null) {
+                                throw new StatementRefused(
+                                        "a kept statement may be that of another tenant: drop"
+                                                + " keepStatement",
+                                        null);
+                            }
+                        });
     }
 
     private static StatementRefused refusal(RecordTable<?> table, String reason) {

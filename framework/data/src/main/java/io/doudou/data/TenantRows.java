@@ -1,21 +1,22 @@
 package io.doudou.data;
 
+import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.Record;
-import org.jooq.Table;
 import org.jooq.impl.DSL;
 import org.jooq.impl.TableImpl;
 
 import java.io.Serial;
+import java.util.Objects;
 
 /**
- * Stands for a table with tenants in a query: it has the same name and columns, and {@link #of}
- * adds the condition.
+ * Stands for a table with tenants in a query: it has the same name and columns, and goes with a
+ * {@link #condition}.
  */
 final class TenantRows extends TableImpl<Record> {
     @Serial private static final long serialVersionUID = 1;
 
-    private TenantRows(RecordTable<?> table) {
+    TenantRows(RecordTable<?> table) {
         super(
                 table.getQualifiedName(),
                 null,
@@ -31,20 +32,17 @@ final class TenantRows extends TableImpl<Record> {
     }
 
     /**
-     * The current tenant's rows. jOOQ moves the condition to the {@code where} or {@code on} clause
-     * where it can.
+     * The condition for the current tenant's rows. A parameter would shift those that the program
+     * binds by index.
      */
     @SuppressWarnings("unchecked") // The value is one of this column.
-    static Table<?> of(RecordTable<?> table, TenantColumn column, Dialect dialect) {
+    static Condition condition(RecordTable<?> table, Dialect dialect) {
+        var column = Objects.requireNonNull(table.tenant());
         var field = (Field<Object>) table.columns()[column.index()];
-        var value = DSL.val(column.current(), field);
-        return new TenantRows(table)
-                .where(
-                        field.eq(
-                                column.needsCollation(dialect)
-                                        ? DSL.field(
-                                                "{0} collate utf8mb4_bin",
-                                                field.getDataType(), value)
-                                        : value));
+        var value = DSL.inline(column.current(), field);
+        return field.eq(
+                column.needsCollation(dialect)
+                        ? DSL.field("{0} collate utf8mb4_bin", field.getDataType(), value)
+                        : value);
     }
 }

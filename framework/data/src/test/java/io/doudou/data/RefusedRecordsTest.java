@@ -57,9 +57,7 @@ class RefusedRecordsTest {
                     @Table record Wrong(@Id long id, @OneToMany(mappedBy = "n") java.util.List<L> l) { record L(@Id int id, String n) {} } | n must hold the owner's key
                     @Table record Wrong(@Id long id, @OneToMany @OrderBy("m") java.util.List<L> l) { record L(@Id int n) {} } | names "m", which the child lacks
                     @Table record Wrong(@Id long id, @ManyToOne String user) {}           | @ManyToOne(targetEntity = User.class) long userId
-                    @Table record Wrong(@Id long id, @Enumerated Thread.State state) {}   | enums are stored by name
-                    @Table record Wrong(@Id long id, @Enumerated(EnumType.ORDINAL) Thread.State state) {} | an int for a column of ordinals
-                    @Table record Wrong(@Id long id, @Convert String text) {}             | convert in a method of the record
+                    @Table record Wrong(@Id long id, @Convert String text) {}             | write @Convert(converter = ...)
                     @Table record Wrong(@Id long id, @AttributeOverride(name = "a", column = @Column) String text) {} | belongs on a component with @Embedded
                     @Table record Wrong(@Id long id, @Embedded @AttributeOverride(name = "town", column = @Column) To to) { record To(String city) {} } | names town, which is no column of to
                     @Table record Wrong(@Id long id, @Embedded @AttributeOverride(name = "city", column = @Column(nullable = true)) To to) { record To(String city) {} } | @Column(nullable) is not applied
@@ -68,7 +66,7 @@ class RefusedRecordsTest {
                     @Table record Wrong(@Id long id, @Embedded String text) {}            | only a record can be embedded
                     @Table record Wrong(@Id long id, @Embedded Link link) { record Link(@Embedded Link next) {} } | Link embeds itself
                     @Table record Wrong<T>(@Id long id) {}                                | must not have type parameters
-                    @Table record Wrong(@Id @GeneratedValue String id) {}                 | generates only integers
+                    @Table record Wrong(@Id @GeneratedValue String id) {}                 | only integers and UUIDs
                     @Table record Wrong(@Id long id, @Column(secondPrecision = 3) java.time.Instant at) {} | timestamp(3)
                     @Table record Wrong(@Id long id, @ManyToOne(targetEntity = Wrong.class) @JoinColumn(referencedColumnName = "no") long up) {} | Wrong has no column no
                     @Table record Wrong(@Id long id, @ManyToOne(targetEntity = Wrong.class) @JoinColumn(name = "up_id") long up) {} | @Column(name = "up_id")

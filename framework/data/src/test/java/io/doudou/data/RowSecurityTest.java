@@ -26,7 +26,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -143,6 +145,46 @@ class RowSecurityTest {
                                 .hasMessageContaining("tenant_is_missing");
                     });
         }
+    }
+
+    @Test
+    void aCursorAndABatchKeepTheirTenant() {
+        try (var database = openAsOwner()) {
+            var a = Tenant.of("a");
+            a.run(
+                    () ->
+                            database.transaction(
+                                    () -> {
+                                        var seen = new ArrayList<Object>();
+                                        try (var rows =
+                                                database.jooq()
+                                                        .resultQuery("select text from note")
+                                                        .fetchSize(1)
+                                                        .fetchLazy()) {
+                                            for (var row : rows) {
+                                                seen.add(row.get(0));
+                                                Tenant.ALL.call(() -> texts(database));
+                                            }
+                                        }
+                                        assertThat(seen).containsExactly("of a");
+                                    }));
+            database.jdbc(
+                    connection -> {
+                        try (var update =
+                                connection.prepareStatement("update note set text = 'new'")) {
+                            a.call(() -> add(update));
+                            assertThatThrownBy(() -> Tenant.of("b").call(() -> add(update)))
+                                    .hasMessageContaining("a batch has one tenant");
+                            return Tenant.of("b").call(update::executeBatch);
+                        }
+                    });
+            assertThat(Tenant.ALL.call(() -> texts(database))).containsExactly("new", "of b");
+        }
+    }
+
+    private static boolean add(PreparedStatement statement) throws SQLException {
+        statement.addBatch();
+        return true;
     }
 
     @Test

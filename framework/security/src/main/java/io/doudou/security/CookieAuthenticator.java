@@ -82,7 +82,7 @@ record CookieAuthenticator(TokenAuthenticator tokens, SameSite sites)
                 EXCHANGE.orElseThrow(
                         () ->
                                 new IllegalStateException(
-                                        "a token cookie needs a request, and %s=true in every service"
+                                        "a token cookie needs a request to the service that signs tokens, and %s=true"
                                                 .formatted(LoginOptions.COOKIE.key())));
         var request = exchange.request();
         if (!exchange.sites().isOwn(request)) {

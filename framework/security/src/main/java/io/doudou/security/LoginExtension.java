@@ -70,7 +70,10 @@ public final class LoginExtension implements Extension {
             if (settings.get(LoginOptions.COOKIE)) {
                 var cookies = new CookieAuthenticator(tokens, SameSite.of(settings));
                 logins.add(cookies);
-                application.filter(cookies);
+                // Only the issuer sets it, and a gateway with a filter would have to read bodies.
+                if (!settings.get(LoginOptions.SIGNING_KEYS).isEmpty()) {
+                    application.filter(cookies);
+                }
             }
             if (settings.get(LoginOptions.BROWSER)) {
                 logins.add(SessionAuthenticator.of(settings));

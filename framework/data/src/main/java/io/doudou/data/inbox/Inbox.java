@@ -2,6 +2,7 @@ package io.doudou.data.inbox;
 
 import io.doudou.api.Api;
 import io.doudou.api.Experimental;
+import io.doudou.call.Attribution;
 import io.doudou.call.once.OnceKey;
 import io.doudou.call.once.OnceScope;
 import io.doudou.call.once.OnceStore;
@@ -174,7 +175,7 @@ public final class Inbox implements Resource, OnceStore {
      * to the inbox's database. Outside of a handler it just runs.
      */
     public static void keep(Runnable write) {
-        KeptWrites.keep(write);
+        KeptWrites.keep(Attribution.keepingTenant(write));
     }
 
     /** For the framework. */

@@ -10,7 +10,8 @@ import java.util.Optional;
 /**
  * Plans PostgreSQL's row security for a table with tenants. The policy reads the setting {@code
  * doudou.tenant}, in which {@code *} stands for all. Without it, the policy reads a setting that
- * does not exist, so that the statement fails with that name.
+ * does not exist, so that the statement fails with that name. It reads the setting once, so an open
+ * cursor keeps its tenant.
  */
 record RowSecurity(Catalog catalog, boolean allowDrop) {
     /** Lets the rest of a transaction see all rows. */
@@ -59,7 +60,7 @@ record RowSecurity(Catalog catalog, boolean allowDrop) {
                 "keep the tenants of %s apart by row security".formatted(table),
                 List.of(
                         "drop policy if exists %s on %s".formatted(POLICY, name),
-                        "create policy %s on %s using (%s in (%s::text, '*'))"
+                        "create policy %s on %s using (%s = any (array[%s::text, '*']))"
                                 .formatted(POLICY, name, TENANT, catalog.dialect().quoted(column)),
                         "alter table %s enable row level security, force row level security"
                                 .formatted(name)));

@@ -210,6 +210,7 @@ abstract class TenantsContract {
         Tenant.of("8").run(() -> stock.upsert(new Stock(0, "tea", 2, 0)));
         Tenant.of("8").run(() -> stock.update(new Stock(0, "tea", 3, 0)));
 
+        assertThat(Tenant.of("8").call(() -> database.jooq().fetchCount(StockTable.STOCK))).isOne();
         assertThat(Tenant.ALL.call(() -> stock.selectAll()))
                 .containsExactlyInAnyOrder(new Stock(7, "tea", 1, 0), new Stock(8, "tea", 3, 1));
         assertThatIllegalStateException()
@@ -228,6 +229,7 @@ abstract class TenantsContract {
                         jooq.insertInto(alias).set(alias.ID, 2L),
                         jooq.truncate(NOTE),
                         jooq.update(NOTE).set(NOTE.TENANT, "ACME"),
+                        jooq.update(NOTE).set(DSL.field(DSL.name("tenant")), "ACME"),
                         jooq.mergeInto(NOTE)
                                 .using(DSL.selectOne())
                                 .on(DSL.trueCondition())
@@ -268,6 +270,86 @@ abstract class TenantsContract {
                     .doesNotContain("secret")
                     .containsAnyOf("own", "has tenants");
         }
+    }
+
+    @Test
+    void joinsLocksAndBatchesKeepTheirMeaning() {
+        var jooq = database.jooq();
+        var other = NOTE.as("other");
+        OTHER.run(() -> notes.insert(Note.of(1, "a", "secret")));
+
+        ACME.run(
+                () -> {
+                    notes.insertAll(List.of(Note.of(2, "a", "x"), Note.of(3, "b", "y")));
+                    jooq.batch(jooq.update(NOTE).set(NOTE.TEXT, "").where(NOTE.ID.eq(0L)))
+                            .bind("z", 1L)
+                            .bind("z", 3L)
+                            .execute();
+
+                    assertThat(
+                                    jooq.select(other.TEXT)
+                                            .from(NOTE)
+                                            .join(other)
+                                            .using(NOTE.CODE)
+                                            .fetch(other.TEXT))
+                            .containsExactlyInAnyOrder("x", "z");
+                    assertThat(
+                                    jooq.select(other.TEXT)
+                                            .from(NOTE)
+                                            .leftJoin(other)
+                                            .using(NOTE.CODE)
+                                            .join(DSL.selectOne().asTable("one"))
+                                            .on(DSL.trueCondition())
+                                            .fetch(other.TEXT))
+                            .containsExactlyInAnyOrder("x", "z");
+                    assertThat(
+                                    jooq.select(other.TEXT)
+                                            .from(NOTE)
+                                            .leftJoin(other)
+                                            .on(other.CODE.eq(NOTE.CODE))
+                                            .groupBy(other.ID)
+                                            .orderBy(other.ID)
+                                            .fetch(other.TEXT))
+                            .containsExactly("x", "z");
+                    if (dialect == Dialect.POSTGRES) {
+                        assertThat(
+                                        database.transaction(
+                                                () ->
+                                                        jooq.selectFrom(NOTE)
+                                                                .forUpdate()
+                                                                .of(NOTE)
+                                                                .fetch()))
+                                .hasSize(2);
+                    }
+                });
+        assertThat(OTHER.call(() -> notes.get(1L)).map(Note::text)).contains("secret");
+    }
+
+    @Test
+    void aKeptStatementServesNoOtherTenant() {
+        try (var query = database.jooq().selectFrom(NOTE).keepStatement(true)) {
+            ACME.run(() -> assertThat(query.fetch()).isEmpty());
+            assertThatThrownBy(() -> OTHER.run(query::fetch)).hasMessageContaining("keepStatement");
+        }
+    }
+
+    @Test
+    void anActionAfterTheCommitKeepsItsTenant() {
+        OTHER.run(() -> notes.insert(Note.of(1, "a", "kept")));
+
+        Tenant.ALL.run(
+                () ->
+                        database.transaction(
+                                () ->
+                                        ACME.run(
+                                                () ->
+                                                        database.afterCommit(
+                                                                () ->
+                                                                        notes.deleteWhere(
+                                                                                DSL
+                                                                                        .noCondition())))));
+
+        assertThat(OTHER.call(notes::countAll)).isOne();
     }
 
     @Test

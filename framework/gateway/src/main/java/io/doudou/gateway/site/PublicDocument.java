@@ -39,6 +39,10 @@ public record PublicDocument(String version, Function<PublicService, List<Json>>
                 }
             }
         }
+        return merged(parts);
+    }
+
+    Json merged(List<OpenApiMerge.Part> parts) {
         var merged = OpenApiMerge.of(parts).copy();
         var info = Json.object().put("title", "API").put("version", merged.at("info", "version"));
         return (parts.isEmpty() ? merged.put("openapi", version) : merged).put("info", info);

@@ -2,8 +2,7 @@ package io.doudou.cli.project;
 
 import io.doudou.codec.tree.Json;
 import io.doudou.codec.tree.TreeParser;
-import io.doudou.http.dispatch.PublicDocument;
-import io.doudou.management.openapi.OpenApiMerge;
+import io.doudou.gateway.site.BuiltDocument;
 import io.doudou.system.SystemProgram;
 import io.doudou.system.SystemProgram.PublicRoute;
 
@@ -11,19 +10,23 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 
 /** Merges the public operations in the documents of a built system, as its gateway does. */
 public record PublicOperations(BuiltSystem system) {
     private static final String SUFFIX = ".openapi.json";
 
-    /** The document in OpenAPI 3.0. Its logins are those that the interfaces declare. */
+    /** The document in OpenAPI 3.0. */
     public Json document() throws IOException {
-        var parts = new ArrayList<OpenApiMerge.Part>();
-        for (var program : system.model().programs()) {
+        var programs = system.model().programs();
+        if (programs.stream().allMatch(it -> it.routes().isEmpty())) {
+            throw new Failure("the system has no public method; mark one with @Public");
+        }
+        var document = new BuiltDocument();
+        for (var program : programs) {
             var interfaces =
                     program.routes().stream()
                             .collect(
@@ -37,40 +40,35 @@ public record PublicOperations(BuiltSystem system) {
                                             TreeMap::new,
                                             Collectors.toList()));
             for (var each : interfaces.entrySet()) {
-                parts.add(OpenApiMerge.qualified(part(program, each.getKey(), each.getValue())));
+                add(program, each.getKey(), each.getValue(), document);
             }
         }
-        if (parts.isEmpty()) {
-            throw new Failure("the system has no public method; mark one with @Public");
-        }
-        parts.sort(Comparator.comparing(OpenApiMerge.Part::service));
-        var merged = OpenApiMerge.of(parts).copy();
-        return merged.put(
-                "info",
-                Json.object().put("title", "API").put("version", merged.at("info", "version")));
+        return document.merged();
     }
 
-    private OpenApiMerge.Part part(SystemProgram program, String name, List<PublicRoute> routes)
+    private void add(
+            SystemProgram program, String name, List<PublicRoute> routes, BuiltDocument document)
             throws IOException {
         var root =
                 ("/" + system.settingsOf(program).text("GDD_ROUTE_ROOT_PATH").orElse(""))
                         .replaceAll("^/+", "/")
                         .replaceFirst("/$", "");
         var patterns = routes.stream().map(PublicRoute::pattern).collect(Collectors.toSet());
+        BiPredicate<String, String> isPublic =
+                (verb, path) ->
+                        patterns.contains(
+                                verb.replace("HEAD", "GET")
+                                        + " "
+                                        + root
+                                        + path.replaceAll("\\{[^{}]*}", "{}"));
         // Services may have interfaces of the same name.
         for (var file : documents(program, name)) {
-            var cut =
-                    PublicDocument.cut(
-                            TreeParser.lenient().parse(Files.readAllBytes(file)),
-                            root,
-                            (verb, path) ->
-                                    patterns.contains(
-                                            verb.replace("HEAD", "GET")
-                                                    + " "
-                                                    + root
-                                                    + path.replaceAll("\\{[^{}]*}", "{}")));
-            if (!cut.at("paths").members().isEmpty()) {
-                return new OpenApiMerge.Part(routes.getFirst().service(), cut);
+            if (document.add(
+                    routes.getFirst().service(),
+                    TreeParser.lenient().parse(Files.readAllBytes(file)),
+                    root,
+                    isPublic)) {
+                return;
             }
         }
         throw new Failure(

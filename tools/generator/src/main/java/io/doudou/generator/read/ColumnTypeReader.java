@@ -319,7 +319,18 @@ record ColumnTypeReader(
 
     private void warnOfSingleValue(Type.RecordRef record) {
         var components = declarations.components(record);
-        if (components.size() == 1 && components.getFirst().use().type() instanceof Type.Scalar) {
+        // Such a record is reported as a relation.
+        boolean isMapped =
+                context.ledger()
+                        .type(record.name())
+                        .filter(
+                                it ->
+                                        Annotations.has(it, PERSISTENCE + "Embeddable")
+                                                || Annotations.has(it, PERSISTENCE + "Table"))
+                        .isPresent();
+        if (!isMapped
+                && components.size() == 1
+                && components.getFirst().use().type() instanceof Type.Scalar) {
             context.problems()
                     .tolerate(
                             here,
