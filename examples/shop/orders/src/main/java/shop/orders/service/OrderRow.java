@@ -1,6 +1,5 @@
 package shop.orders.service;
 
-
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
 import jakarta.persistence.OneToMany;
