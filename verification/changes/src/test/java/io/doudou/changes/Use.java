@@ -61,7 +61,9 @@ enum Use {
                     case EVENT ->
                             "public interface Lab# { @Topic(\"#\") void happened(Types.%s event);"
                                     + " }";
-                    case COLUMN -> "@Table public record Lab#(@Id int id, Types.%s doc) {}";
+                    case COLUMN ->
+                            "@Table public record Lab#(@Id int id, @Column(columnDefinition ="
+                                    + " \"json\") Types.%s doc) {}";
                     case METHOD -> "@Service(\"#\") public interface Lab# { %2$s }";
                     case TABLE -> "@Table public %2$s";
                 };

@@ -60,7 +60,7 @@ record RowSecurity(Catalog catalog, boolean allowDrop) {
                 "keep the tenants of %s apart by row security".formatted(table),
                 List.of(
                         "drop policy if exists %s on %s".formatted(POLICY, name),
-                        "create policy %s on %s using (%s = any (array[%s::text, '*']))"
+                        "create policy %s on %s using (case %s when %s::text then true when '*' then true else false end)"
                                 .formatted(POLICY, name, TENANT, catalog.dialect().quoted(column)),
                         "alter table %s enable row level security, force row level security"
                                 .formatted(name)));
