@@ -236,6 +236,11 @@ final class Dispatcher implements AutoCloseable {
         return broker.unconfirmed();
     }
 
+    /** Whether a round has begun, and has not yet told the queues of their new events. */
+    boolean isDelivering() {
+        return timer.isRunning();
+    }
+
     Optional<String> stall() {
         return timer.stall("the delivery of events");
     }

@@ -395,7 +395,7 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
                 dispatcher.wake();
                 return false;
             }
-            return queues.map(OutboxQueues::hasCaughtUp).orElse(true);
+            return !dispatcher.isDelivering() && queues.map(OutboxQueues::hasCaughtUp).orElse(true);
         }
 
         @Override

@@ -27,6 +27,10 @@ final class StepTimer {
         }
     }
 
+    boolean isRunning() {
+        return beganNanos.isPresent();
+    }
+
     Optional<String> stall(Object task) {
         return beganNanos
                 .map(began -> Duration.ofNanos(ticker.nanos() - began))
