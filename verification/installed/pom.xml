@@ -63,6 +63,13 @@
       <dependencies>
         <dependency>
           <groupId>io.doudou</groupId>
+          <artifactId>doudou-data</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>io.doudou</groupId>
           <artifactId>doudou-cli</artifactId>
           <version>${project.version}</version>
           <type>test-jar</type>

@@ -113,6 +113,13 @@ public abstract class JsonReader {
      */
     public void refuseNull() {}
 
+    /**
+     * Whether the next value is an empty field of a form or XML, which leaves a default in place.
+     */
+    public boolean isAtEmptyField() {
+        return false;
+    }
+
     /** Whether it reads a request; see {@link JsonCodec#forRequests}. */
     public boolean discardsReadOnly() {
         return isRequest;

@@ -90,6 +90,11 @@ final class JsonTextReader extends JsonReader {
     }
 
     @Override
+    public boolean isAtEmptyField() {
+        return cursor instanceof FormCursor && cursor.isAtBlankString();
+    }
+
+    @Override
     public boolean discardsReadOnly() {
         return cursor.isRequestBody();
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.doudou.data.own.TwinFiles;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.ServerProcess;
 
@@ -21,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /** A day in VS Code or Eclipse: import, edit, break the contract, press Run, and pack. */
@@ -34,6 +37,7 @@ class LanguageServerTest {
     private static final String ROW = "catalog/src/main/java/shop/catalog/service/ProductRow.java";
     private static final String MAIN = "catalog/src/main/java/shop/catalog/service/Main.java";
 
+    private static final String KINDS = "io/doudou/data/own/Kind.java";
     private static final String CREATE =
             """
             doudou svc init shop --system && cd shop
@@ -42,9 +46,15 @@ class LanguageServerTest {
             doudou svc init orders && (cd orders-api && doudou add catalog)
             echo 'package shop.catalog; public interface Limits { int SIZE = 77; String NOTE = "remark"; }' >catalog-api/src/main/java/shop/catalog/Limits.java
             echo 'package shop.orders; @io.doudou.service.Service("orders") public interface Offers { shop.catalog.ProductPage getOffers(); }' >orders-api/src/main/java/shop/orders/Offers.java
-            doudou svc contract
-            mvn -q test-compile
+            doudou svc init twins --db
             """;
+
+    private static final String BUILD =
+"""
+(cd twins && doudou ddl migration twins)
+doudou svc contract
+mvn -q test-compile
+""";
 
     @TempDir private Path home;
     private InstalledRelease user;
@@ -55,6 +65,8 @@ class LanguageServerTest {
         user = InstalledRelease.in(home);
         user.run(home, "sh", "-ec", CREATE);
         shop = home.resolve("shop").toRealPath();
+        writeOwnTypes();
+        user.run(shop, "sh", "-ec", BUILD);
         var work = Files.createDirectory(home.resolve("ide"));
         try (var ide = LanguageServer.open(shop, user.repository(), work)) {
             awaitDocument(ide, Files.readString(shop.resolve("catalog-api/target/" + DOCUMENT)));
@@ -64,12 +76,50 @@ class LanguageServerTest {
             ide.save(API + "Catalog.java", "One product.", "A single product.");
             awaitDocument(ide, "A single product.", "A product as customers see it.");
 
+            compareOwnTypes(ide);
             useConstants(ide);
             changeARecordOfAnotherModule(ide);
             breakTheContract(ide);
             pressRun(ide);
             pack(ide);
         }
+    }
+
+    /** The table of own types in all their places, which the data module tries on each database. */
+    private void writeOwnTypes() throws IOException {
+        var sources = shop.resolve("twins/src/main/java");
+        TwinFiles.writeOwn(sources);
+        Files.createDirectories(sources.resolve(KINDS).getParent());
+        Files.copy(Path.of("../../framework/data/src/test/java", KINDS), sources.resolve(KINDS));
+    }
+
+    /** The IDE generates what javac does, after the import and after a save of one file. */
+    private void compareOwnTypes(LanguageServer ide) throws IOException {
+        var expected = generated("twins/target/generated-sources/annotations");
+        assertThat(expected)
+                .containsKeys("EchoRoutes.java", "EventsTopics.java", "KnumberDao.java");
+        ThrowingCallable same =
+                () -> {
+                    assertThat(ide.problems()).isEmpty();
+                    assertThat(generated("twins/target/ide/generated-sources/annotations"))
+                            .containsExactlyInAnyOrderEntriesOf(expected);
+                };
+        await(same);
+        ide.save(
+                "twins/src/main/java/twins/own/Kconverted.java",
+                "public record Part",
+                "public  record Part");
+        await(same);
+    }
+
+    private Map<String, String> generated(String folder) throws IOException {
+        var texts = new TreeMap<String, String>();
+        try (var files = Files.list(shop.resolve(folder).resolve("twins/own"))) {
+            for (var file : files.toList()) {
+                texts.put(file.getFileName().toString(), Files.readString(file));
+            }
+        }
+        return texts;
     }
 
     private void awaitDocument(LanguageServer ide, String... parts) {

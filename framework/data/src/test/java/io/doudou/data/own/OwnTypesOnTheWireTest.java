@@ -5,6 +5,7 @@ import static io.doudou.data.own.Twins.OWN;
 import static io.doudou.data.own.Twins.PLAIN;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -186,6 +187,27 @@ class OwnTypesOnTheWireTest {
                     .isEqualTo(
                             sources.resource("twins/plain/%s.table.json".formatted(kind.label())));
         }
+    }
+
+    @Test
+    void anEmptyCellTakesTheDefault() throws Exception {
+        var row =
+                Sources.compile(
+                        isEclipse,
+                        Map.of(
+                                "cells.Row",
+"""
+@JsonRecord public record Row(
+@Default("7") @Min(1) int count, @Default("B") Size size, @Default("x") String note, int id) {
+public enum Size { A, B }
+}
+"""));
+        var json = row.type("cells.RowJson");
+
+        assertThat(call(json, "readTexts", Map.of("count", "", "size", " ", "note", "", "id", "1")))
+                .hasToString("Row[count=7, size=B, note=, id=1]");
+        assertThatThrownBy(() -> call(json, "readTexts", Map.of("count", "0", "id", "")))
+                .hasMessageContainingAll("row.count", "row.id");
     }
 
     /** Each method returns its last argument. */

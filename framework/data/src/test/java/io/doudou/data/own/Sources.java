@@ -70,7 +70,7 @@ record Sources(List<String> problems, ClassLoader loader) {
         }
     }
 
-    private static Path write(Path folder, String name, String text) throws IOException {
+    static Path write(Path folder, String name, String text) throws IOException {
         var path = folder.resolve(name.replace('.', '/') + ".java");
         Files.createDirectories(path.getParent());
         var head = "package %s;\n".formatted(name.substring(0, name.lastIndexOf('.')));

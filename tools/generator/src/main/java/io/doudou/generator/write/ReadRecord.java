@@ -11,6 +11,7 @@ import io.doudou.generator.model.TypeUse;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** The body of the method that reads one record: its fields in any order, then the constructor. */
 final class ReadRecord {
@@ -116,6 +117,17 @@ final class ReadRecord {
         var checks = readCode.checks(component.use(), local);
         var nullCheck =
                 refusesNull(component) ? CodeBlock.of("in.refuseNull();\n") : CodeBlock.of("");
+        if (hasDefaultForEmptyField(component)) {
+            return CodeBlock.builder()
+                    .add("case $L -> {\n$>", index)
+                    .beginControlFlow("if (!in.isAtEmptyField())")
+                    .add(nullCheck)
+                    .addStatement("$L = $L", local, value)
+                    .add(checks)
+                    .endControlFlow()
+                    .add("$<}\n")
+                    .build();
+        }
         if (!checks.isEmpty() || !nullCheck.isEmpty()) {
             return CodeBlock.builder()
                     .add("case $L -> {\n$>", index)
@@ -126,6 +138,16 @@ final class ReadRecord {
                     .build();
         }
         return CodeBlock.of("case $L -> $L = $L;\n", index, local, value);
+    }
+
+    /** Where an empty field is neither null nor a value, as it is of a string or of bytes. */
+    private static boolean hasDefaultForEmptyField(Component component) {
+        var type = component.use().type();
+        return component.hints().defaultValue().isPresent()
+                && !component.use().nullable()
+                && type.isScalar()
+                && Stream.of(ScalarKind.STRING, ScalarKind.CHAR, ScalarKind.BYTES)
+                        .noneMatch(type::isPlain);
     }
 
     private static TypeUse readUse(Component component) {
