@@ -12,6 +12,8 @@ module io.doudou.management {
     requires io.prometheus.metrics.instrumentation.jvm;
     requires io.prometheus.metrics.model;
     requires java.net.http;
+    requires jdk.management;
+    requires static jdk.jfr;
 
     provides io.doudou.http.NodeRecorder.Source with
             io.doudou.management.Management;

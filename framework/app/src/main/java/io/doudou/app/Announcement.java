@@ -5,6 +5,7 @@ import io.doudou.codec.JsonReader;
 import io.doudou.fault.Problems;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
+import io.doudou.registry.Canary;
 import io.doudou.registry.Endpoint;
 import io.doudou.registry.EndpointJson;
 import io.doudou.registry.Node;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /** Registers this node in the registry for each service that it serves. */
@@ -93,6 +95,23 @@ final class Announcement {
             registry.register(
                     service.withNodes(List.of(new Node(node.id(), node.address(), metadata))));
         }
+    }
+
+    /**
+     * Gives the node of each service its part in a canary's rule, from the next registration on.
+     *
+     * @param mark by the version of the service; empty for none
+     */
+    synchronized void markCanary(UnaryOperator<String> mark) {
+        services.replaceAll(
+                service -> {
+                    var node = service.nodes().getFirst();
+                    var metadata = new TreeMap<>(node.metadata());
+                    metadata.put(Canary.KEY, mark.apply(service.version()));
+                    metadata.remove(Canary.KEY, "");
+                    return service.withNodes(
+                            List.of(new Node(node.id(), node.address(), metadata)));
+                });
     }
 
     /** Adds the endpoints to a registration that lacks them. */

@@ -27,6 +27,7 @@ import io.doudou.http.client.Clients;
 import io.doudou.http.client.TypedClient;
 import io.doudou.job.Job;
 import io.doudou.job.lease.LeaseStore;
+import io.doudou.option.LiveSettings;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.release.ProjectDefaults;
@@ -94,7 +95,7 @@ public final class Application implements AutoCloseable, ServiceClients {
             Launch launch,
             @Nullable Backbone backbone,
             Ticker ticker) {
-        this.settings = ProjectDefaults.addTo(ServerAddress.applyTo(configured));
+        this.settings = ProjectDefaults.addTo(ServerAddress.applyTo(LiveWatch.addTo(configured)));
         this.plugins = plugins;
         var protocols = plugins.protocols(settings);
         this.launch = launch;
@@ -125,6 +126,7 @@ public final class Application implements AutoCloseable, ServiceClients {
         this.readiness = new Readiness(lifecycle, resources, subscriptions);
         this.registration = new Registration(server, connections, lifecycle, readiness, random);
         this.jobs = new ScheduledJobs(registration, random);
+        var canary = new CanaryRole(registration, subscriptions, jobs);
         lifecycle.add(
                 host,
                 resources,
@@ -138,8 +140,11 @@ public final class Application implements AutoCloseable, ServiceClients {
                 new ManagementPages(plugins.managementExtensions(), this::view, backbone == null),
                 warmUp,
                 server,
+                canary.beforeRegistration(),
                 registration,
-                subscriptions);
+                canary,
+                subscriptions,
+                new LiveWatch(plugins, launch));
     }
 
     private Surface.Mounted view(ServerPlan plan) {
@@ -244,6 +249,17 @@ public final class Application implements AutoCloseable, ServiceClients {
     /** The settings, which also hold the values of the program's own options. */
     public Settings settings() {
         return settings;
+    }
+
+    /**
+     * Gives a {@linkplain Option#live live} option another value in this process, typically in a
+     * test.
+     *
+     * @throws IllegalArgumentException if the option is not live, or the value is invalid
+     */
+    public <T> Application set(Option<T> option, T value) {
+        LiveSettings.of(settings).set(settings, option, value, ticker.now());
+        return this;
     }
 
     /** The time by which jobs and tasks become due. A {@link TestSystem} can advance it. */

@@ -3,6 +3,7 @@ package io.doudou.app;
 import io.doudou.api.Api;
 import io.doudou.http.client.Discovery;
 import io.doudou.option.Option;
+import io.doudou.registry.Canary;
 
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +19,8 @@ public final class ApplicationOptions {
     public static final Option<String> BANNER_TEXT = Option.text("GDD_BANNER_TEXT", "Doudou");
 
     /** The log level. {@code debug} shows what the framework does, and costs time under load. */
-    public static final Option<LogLevel> LOG_LEVEL = Option.choice("GDD_LOG_LEVEL", LogLevel.INFO);
+    public static final Option<LogLevel> LOG_LEVEL =
+            Option.choice("GDD_LOG_LEVEL", LogLevel.INFO).live();
 
     /**
      * A directory in which the log is also written to {@code app.log}. Set but empty: the working
@@ -113,6 +115,24 @@ public final class ApplicationOptions {
      */
     public static final Option<Boolean> WARM_UP = Option.flag("GDD_WARM_UP", true);
 
+    /**
+     * A file like {@code .env}, or a folder with a file for each setting, whose values win over all
+     * others. It is watched, and live options follow it while the program runs.
+     */
+    public static final Option<String> LIVE_SETTINGS = Option.text("GDD_LIVE_SETTINGS", "");
+
+    /**
+     * Makes the nodes of one version a canary, which gets only a share of all calls, those of
+     * requests with a header, or both: {@code 2.0 10%}, {@code 2.0 X-Canary:yes}. Set it for all
+     * nodes of the service. {@code 2.0 0%} withdraws the canary; empty: all versions are equal.
+     */
+    public static final Option<String> CANARY =
+            Option.text("GDD_CANARY", "")
+                    .where(
+                            text -> text.isEmpty() || Canary.isRule(text),
+                            "a version with a share, a header or both, as in 2.0 10% X-Canary:yes")
+                    .live();
+
     /** All of these options, for the configuration page and unknown-name warnings. */
     public static final List<Option<?>> ALL =
             List.of(
@@ -131,7 +151,9 @@ public final class ApplicationOptions {
                     BROKER,
                     TRANSPORT,
                     PROTOCOLS,
-                    WARM_UP);
+                    WARM_UP,
+                    LIVE_SETTINGS,
+                    CANARY);
 
     private ApplicationOptions() {}
 

@@ -4,6 +4,7 @@ import io.doudou.http.Access;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.LogLevels;
 import io.doudou.http.Route;
+import io.doudou.option.LiveSettings;
 import io.doudou.option.Settings;
 import io.doudou.process.ExitGuard;
 import io.doudou.process.Signals;
@@ -60,7 +61,10 @@ record Launch(Settings settings, @Nullable Logging logging) {
         }
         var live = LivePort.current();
         var settings =
-                live.isPresent() ? live.get().settings(arguments) : IdeStart.settings(arguments);
+                withLive(
+                        live.isPresent()
+                                ? live.get().settings(arguments)
+                                : IdeStart.settings(arguments));
         var warnings = new ArrayList<>(check(settings, plugins));
         var launch = new Launch(settings, logging(settings));
         warnings.addAll(plugins.warnings(settings));
@@ -75,6 +79,14 @@ record Launch(Settings settings, @Nullable Logging logging) {
                     file.startsWith("../../") ? "a" : "the");
         }
         return launch;
+    }
+
+    private static Settings withLive(Settings settings) {
+        try {
+            return LiveWatch.addTo(settings);
+        } catch (IllegalArgumentException unreadable) {
+            throw exitWithErrors(List.of(unreadable.getMessage() + " (GDD_LIVE_SETTINGS)"));
+        }
     }
 
     /**
@@ -220,6 +232,21 @@ record Launch(Settings settings, @Nullable Logging logging) {
             LOG.log(Level.ERROR, message);
         } else {
             logging.report(message);
+        }
+    }
+
+    /** Applies later values of the log level. An embedded application leaves that to its host. */
+    void followLogLevel(Settings own) {
+        if (logging != null) {
+            var levels = logging.levels();
+            LiveSettings.of(own)
+                    .follow(
+                            next -> {
+                                var level = next.get(ApplicationOptions.LOG_LEVEL);
+                                return level == own.get(ApplicationOptions.LOG_LEVEL)
+                                        ? () -> {}
+                                        : () -> levels.setUsual(level);
+                            });
         }
     }
 

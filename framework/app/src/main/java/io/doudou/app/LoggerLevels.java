@@ -82,6 +82,13 @@ record LoggerLevels(Optional<LogLibrary> library, Map<String, Change> changed)
                 level.isBlank() ? "what it was" : level);
     }
 
+    /** Sets the level of the root logger, which is also the one that a revert leads back to. */
+    void setUsual(LogLevel usual) {
+        var root = Logger.getLogger("");
+        changed.computeIfPresent("", (_, _) -> new Change(root, Optional.of(level(usual))));
+        set("", root, level(usual));
+    }
+
     private void set(String name, Logger logger, @Nullable Level level) {
         logger.setLevel(level);
         library.ifPresent(other -> other.level(name, level));

@@ -33,8 +33,20 @@ import java.util.logging.Logger;
  * programs started from a command line.
  */
 record Logging(
-        List<LogWriter> writers, LogFormat format, Console console, Optional<LogLibrary> library)
+        List<LogWriter> writers,
+        LogFormat format,
+        Console console,
+        Optional<LogLibrary> library,
+        LoggerLevels levels)
         implements AutoCloseable {
+
+    Logging(
+            List<LogWriter> writers,
+            LogFormat format,
+            Console console,
+            Optional<LogLibrary> library) {
+        this(writers, format, console, library, new LoggerLevels(library));
+    }
 
     /** The system property for the JDK's own logging configuration, which takes precedence. */
     private static final String CONFIG_FILE_PROPERTY = "java.util.logging.config.file";
@@ -173,10 +185,6 @@ record Logging(
         var event = new LogRecord(Level.SEVERE, message);
         event.setLoggerName(Application.class.getName());
         writers.forEach(writer -> writer.publish(event));
-    }
-
-    LoggerLevels levels() {
-        return new LoggerLevels(library);
     }
 
     /**

@@ -45,6 +45,7 @@ final class Readiness {
     private enum Told {
         SERVING,
         NOT_SERVING,
+        OUTDATED,
         UNKNOWN
     }
 
@@ -101,6 +102,12 @@ final class Readiness {
     boolean drain(boolean isDrained) {
         lifecycle.drain(isDrained);
         return publish();
+    }
+
+    /** Writes a registration that has changed. */
+    synchronized void registerAgain() {
+        told = Told.OUTDATED;
+        var _ = publish();
     }
 
     private synchronized boolean publish() {

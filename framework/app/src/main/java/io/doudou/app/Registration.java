@@ -9,6 +9,7 @@ import io.doudou.task.WorkerStatus;
 import org.jspecify.annotations.Nullable;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
 
 /** Keeps the services of this node in the registry, from the opening of the port to the stop. */
@@ -22,6 +23,7 @@ final class Registration implements Feature {
 
     private volatile @Nullable Announcement announcement;
     private volatile @Nullable Announcement undescribed;
+    private volatile @Nullable UnaryOperator<String> canaryMark;
 
     Registration(
             Server server,
@@ -45,6 +47,9 @@ final class Registration implements Feature {
         announcement =
                 new Announcement(
                         settings, connections.registry(), services, open.address(), random);
+        if (canaryMark != null) {
+            announcement.markCanary(canaryMark);
+        }
         if (hasCallers(plan)) {
             readiness.register(announcement);
         } else {
@@ -68,7 +73,16 @@ final class Registration implements Feature {
         }
     }
 
-    private boolean hasCallers(ServerPlan plan) {
+    /** See {@link Announcement#markCanary}. A registry that is down is told later. */
+    void markCanary(UnaryOperator<String> mark) {
+        canaryMark = mark;
+        if (announcement != null) {
+            announcement.markCanary(mark);
+            readiness.registerAgain();
+        }
+    }
+
+    boolean hasCallers(ServerPlan plan) {
         return isShared(plan) && !plan.services().isEmpty();
     }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Runs the jobs of a program, from the end of its start to its stop. */
@@ -76,6 +77,16 @@ final class ScheduledJobs implements Feature {
             jobs = new Jobs(ticker, random);
         }
         return jobs;
+    }
+
+    List<String> namesForOneNode() {
+        return jobs == null ? List.of() : jobs.namesForOneNode();
+    }
+
+    void leaveToOthers(Predicate<String> names) {
+        if (jobs != null) {
+            jobs.leaveToOthers(names);
+        }
     }
 
     boolean isEmpty() {

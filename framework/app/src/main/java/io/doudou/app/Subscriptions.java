@@ -22,14 +22,16 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The subscriptions of an application. One thread starts and stops them; any may look. */
+/** The subscriptions of an application. Thread-safe once they are configured. */
 final class Subscriptions implements Feature {
 
     private static final Logger LOG = System.getLogger(Application.class.getName());
@@ -42,6 +44,11 @@ final class Subscriptions implements Feature {
     private final List<Subscribed> open = new CopyOnWriteArrayList<>();
     private List<Listeners.Listener> planned = List.of();
     private volatile Optional<Instant> started = Optional.empty();
+
+    // Guarded by this.
+    private final IdentityHashMap<Listeners.Listener, Subscribed> byListener =
+            new IdentityHashMap<>();
+    private Predicate<String> isLeft = _ -> false;
 
     Subscriptions(
             Settings settings,
@@ -99,18 +106,60 @@ final class Subscriptions implements Feature {
      * broker that is away holds nothing up: its plugin later begins at this time, or reports a gap.
      */
     @Override
-    public void start(ServerPlan plan) {
+    public synchronized void start(ServerPlan plan) {
         if (planned.isEmpty() || Training.isRunning()) {
             return;
         }
         started = Optional.of(plan.network().ticker().now());
         for (var listener : planned) {
-            var broker = tracedBroker.get();
-            var queue = listener.terms().queue();
-            var receiver = wrapped(listener.receiver());
-            var subscription = broker.subscribe(listener.topic(), receiver, listener.terms());
-            open.add(
-                    new Subscribed(subscription, queue, queue.isEmpty() && broker.keepsMessages()));
+            if (listener.terms().queue().isEmpty() || !isLeft.test(queueName(listener))) {
+                subscribe(listener);
+            }
+        }
+    }
+
+    private void subscribe(Listeners.Listener listener) {
+        var broker = tracedBroker.get();
+        var queue = listener.terms().queue();
+        var receiver = wrapped(listener.receiver());
+        var subscription = broker.subscribe(listener.topic(), receiver, listener.terms());
+        var subscribed =
+                new Subscribed(subscription, queue, queue.isEmpty() && broker.keepsMessages());
+        open.add(subscribed);
+        byListener.put(listener, subscribed);
+    }
+
+    /** The queues whose events other nodes can take; the broker in memory has none. */
+    List<String> sharedQueues() {
+        return sharingListeners().stream().map(Subscriptions::queueName).distinct().toList();
+    }
+
+    private List<Listeners.Listener> sharingListeners() {
+        var isLocal =
+                !connections.isShared()
+                        && settings.get(ApplicationOptions.BROKER).equals(Plugins.MEMORY);
+        return planned.stream().filter(it -> !isLocal && it.terms().queue().isPresent()).toList();
+    }
+
+    private static String queueName(Listeners.Listener listener) {
+        return listener.terms().queue().orElse("") + " of " + listener.topic();
+    }
+
+    /** Leaves those of the {@link #sharedQueues} that pass the test, and joins the others again. */
+    synchronized void leaveToOthers(Predicate<String> queues) {
+        isLeft = sharedQueues().stream().filter(queues).toList()::contains;
+        if (started.isEmpty()) {
+            return;
+        }
+        for (var listener : sharingListeners()) {
+            var subscribed = byListener.get(listener);
+            if (subscribed == null && !isLeft.test(queueName(listener))) {
+                subscribe(listener);
+            } else if (subscribed != null && isLeft.test(queueName(listener))) {
+                byListener.remove(listener);
+                open.remove(subscribed);
+                subscribed.subscription().close();
+            }
         }
     }
 

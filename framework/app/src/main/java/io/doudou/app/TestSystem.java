@@ -167,6 +167,15 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
         }
     }
 
+    /**
+     * Gives a {@linkplain Option#live live} option another value in all services that have started.
+     *
+     * @throws IllegalArgumentException if the option is not live, or the value is invalid
+     */
+    public <T> void set(Option<T> option, T value) {
+        applications.stream().skip(1).forEach(it -> it.set(option, value));
+    }
+
     /** The broker of all services, for a test that publishes events. */
     public Broker broker() {
         return lent.lendTo(backbone.broker());

@@ -50,8 +50,17 @@ final class EnvFile {
      * @throws IllegalArgumentException naming the file, and the line when one is at fault
      */
     static Map<String, String> read(Path file) {
-        var reader = new EnvFile(file);
-        return reader.variables(reader.text());
+        return parse(file, text(file));
+    }
+
+    /** The text of a file, whatever its encoding. */
+    static String text(Path file) {
+        return new EnvFile(file).text();
+    }
+
+    /** The variables in the text of a file. */
+    static Map<String, String> parse(Path file, String text) {
+        return new EnvFile(file).variables(text);
     }
 
     private String text() {

@@ -129,7 +129,7 @@ public final class Option<T> {
      * name a file that has it.
      */
     public Option<T> secret() {
-        return with(new OptionInfo(Secrecy.SECRET, info.otherKeys(), info.about()));
+        return with(new OptionInfo(Secrecy.SECRET, info.otherKeys(), info.about(), info.isLive()));
     }
 
     /**
@@ -137,7 +137,8 @@ public final class Option<T> {
      */
     @Experimental
     public Option<T> notSecret() {
-        return with(new OptionInfo(Secrecy.NOT_SECRET, info.otherKeys(), info.about()));
+        return with(
+                new OptionInfo(Secrecy.NOT_SECRET, info.otherKeys(), info.about(), info.isLive()));
     }
 
     /** Whether {@link #notSecret} was called. */
@@ -155,12 +156,25 @@ public final class Option<T> {
     public Option<T> orKey(String other) {
         var more = new ArrayList<>(info.otherKeys());
         more.add(other);
-        return with(new OptionInfo(info.secrecy(), List.copyOf(more), info.about()));
+        return with(new OptionInfo(info.secrecy(), List.copyOf(more), info.about(), info.isLive()));
     }
 
     /** Returns a copy with a description for {@code --help}, for application-defined options. */
     public Option<T> about(String sentence) {
-        return with(new OptionInfo(info.secrecy(), info.otherKeys(), sentence));
+        return with(new OptionInfo(info.secrecy(), info.otherKeys(), sentence, info.isLive()));
+    }
+
+    /**
+     * Returns a copy whose value can change while the program runs, by the file that {@code
+     * GDD_LIVE_SETTINGS} names. The application's {@link Settings#get} returns the current value,
+     * so call it each time that you need one.
+     */
+    public Option<T> live() {
+        return with(new OptionInfo(info.secrecy(), info.otherKeys(), info.about(), true));
+    }
+
+    public boolean isLive() {
+        return info.isLive();
     }
 
     private Option<T> with(OptionInfo others) {
@@ -210,6 +224,11 @@ public final class Option<T> {
     /** Whether the empty string is a valid value. */
     boolean isText() {
         return kind instanceof Kind.Text || kind instanceof Kind.TextList;
+    }
+
+    /** The text that {@link #parse} reads as this value. */
+    String format(T value) {
+        return kind.format(value);
     }
 
     /** The value for pages and logs: as an operator would write it, or masked. */
@@ -263,8 +282,9 @@ public final class Option<T> {
         }
     }
 
-    private record OptionInfo(Secrecy secrecy, List<String> otherKeys, String about) {
-        static final OptionInfo NONE = new OptionInfo(Secrecy.UNKNOWN, List.of(), "");
+    private record OptionInfo(
+            Secrecy secrecy, List<String> otherKeys, String about, boolean isLive) {
+        static final OptionInfo NONE = new OptionInfo(Secrecy.UNKNOWN, List.of(), "", false);
     }
 
     /** An inclusive range; a null {@code max} means no upper bound. */

@@ -19,13 +19,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * The application's configuration: the values of its options. Immutable. A component reads each
- * option once, in its constructor, into a final field.
+ * The application's configuration: the values of its options. A component reads each option once,
+ * in its constructor, into a final field. Immutable, except for the values of {@linkplain
+ * Option#live live} options.
  *
- * <p>The first source with a value wins: the command line, the environment, {@code .env.<GDD_ENV>},
- * {@code .env}, the program, the default. A blank variable ({@code GDD_PORT=}) means the program's
- * value or else the default, whatever files say; only a string or list option takes the empty
- * string as a value.
+ * <p>The first source with a value wins: the live settings, the command line, the environment,
+ * {@code .env.<GDD_ENV>}, {@code .env}, the program, the default. A blank variable ({@code
+ * GDD_PORT=}) means the program's value or else the default, whatever files say; only a string or
+ * list option takes the empty string as a value.
  *
  * <p>In place of a {@linkplain Option#secret secret}, a source may have {@code NAME_FILE}: the path
  * of a file with the value.
@@ -53,6 +54,7 @@ public final class Settings {
     private final List<String> unreadable;
     private final List<String> fileWarnings;
     private final SecretFiles files;
+    private final @Nullable LiveSettings live;
 
     private Settings(
             List<SettingsSource> sources,
@@ -60,6 +62,17 @@ public final class Settings {
             List<String> unreadable,
             List<String> fileWarnings,
             SecretFiles files) {
+        this(sources, program, unreadable, fileWarnings, files, null);
+    }
+
+    private Settings(
+            List<SettingsSource> sources,
+            Map<String, Object> program,
+            List<String> unreadable,
+            List<String> fileWarnings,
+            SecretFiles files,
+            @Nullable LiveSettings live) {
+        this.live = live;
         this.sources = List.copyOf(sources);
         this.program = Map.copyOf(program);
         this.unreadable = List.copyOf(unreadable);
@@ -218,13 +231,29 @@ public final class Settings {
         option.check(value, "the program");
         var more = new TreeMap<>(program);
         more.put(option.key(), value);
-        return new Settings(sources, more, unreadable, fileWarnings, files);
+        return new Settings(sources, more, unreadable, fileWarnings, files, live);
     }
 
     /** Returns a copy that reads the files of secrets again, to follow one that is rotated. */
     @Experimental
     public Settings withCurrentSecrets() {
-        return new Settings(sources, program, unreadable, fileWarnings, files.unread());
+        return new Settings(sources, program, unreadable, fileWarnings, files.unread(), live);
+    }
+
+    Settings with(LiveSettings values) {
+        return new Settings(sources, program, unreadable, fileWarnings, files, values);
+    }
+
+    @Nullable LiveSettings live() {
+        return live;
+    }
+
+    /**
+     * All sources in their order, with the live settings as they are now, or as they were at
+     * startup.
+     */
+    private List<SettingsSource> sources(boolean isCurrent) {
+        return live == null ? sources : live.before(sources, isCurrent);
     }
 
     /**
@@ -233,6 +262,9 @@ public final class Settings {
      * @throws IllegalArgumentException naming the option, the value and the rule it breaks
      */
     public <T> T get(Option<T> option) {
+        if (live != null && option.isLive()) {
+            live.noteUse(option);
+        }
         var chosen = chosen(option);
         if (chosen.isPresent()) {
             var found = chosen.get();
@@ -260,7 +292,7 @@ public final class Settings {
 
     /** The text of any variable, whether or not it is an option: {@code USERSVC}. */
     public Optional<String> text(String name) {
-        var found = find(List.of(name), false);
+        var found = find(sources(false), List.of(name), false);
         if (found.isPresent()) {
             return Optional.of(found.get().text());
         }
@@ -271,7 +303,7 @@ public final class Settings {
     /** Whether any source or the program sets a name with this prefix, such as {@code GDD_MEM_}. */
     @Experimental
     public boolean hasNameStarting(String prefix) {
-        for (var source : sources) {
+        for (var source : sources(false)) {
             if (anyStarts(
                     source.texts().keySet(),
                     source.isCommandLine() ? Option.flagName(prefix) : prefix)) {
@@ -293,7 +325,7 @@ public final class Settings {
     /** Whether a variable with this suffix is set, such as {@code PETSTORE_LOGIN}. */
     public boolean hasNameEnding(String end) {
         return program.keySet().stream().anyMatch(key -> key.endsWith(end))
-                || sources.stream()
+                || sources(false).stream()
                         .anyMatch(
                                 each ->
                                         each.texts().keySet().stream()
@@ -430,7 +462,7 @@ public final class Settings {
 
     /** The value that the operator set; a blank one counts as unset, except for string options. */
     private Optional<Found> chosen(Option<?> option) {
-        var found = find(keys(option), SecretFiles.mayHold(option));
+        var found = find(sources(option.isLive()), keys(option), SecretFiles.mayHold(option));
         var isSet = found.isPresent() && (option.isText() || !found.get().text().isBlank());
         return isSet ? found : Optional.empty();
     }
@@ -438,7 +470,8 @@ public final class Settings {
     /**
      * Searches each source for the key, then for its aliases. A file fills in for a blank value.
      */
-    private Optional<Found> find(List<String> keys, boolean mayBeInFile) {
+    private static Optional<Found> find(
+            List<SettingsSource> sources, List<String> keys, boolean mayBeInFile) {
         for (var source : sources) {
             for (var key : keys) {
                 var text = source.text(key);
@@ -477,7 +510,7 @@ public final class Settings {
 
     Set<String> names(boolean onCommandLine) {
         var names = new TreeSet<String>();
-        for (var source : sources) {
+        for (var source : sources(false)) {
             if (source.isCommandLine() == onCommandLine) {
                 names.addAll(source.texts().keySet());
             }

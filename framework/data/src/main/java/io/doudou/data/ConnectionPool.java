@@ -49,12 +49,14 @@ final class ConnectionPool implements AutoCloseable {
     private final Ticker ticker;
     private final ConnectionHolders holders = new ConnectionHolders();
     private final OpenStreams streams = new OpenStreams();
+    private final PoolMetrics metrics = new PoolMetrics();
     private volatile @Nullable WorkerStatus exhaustion;
 
     ConnectionPool(
             HikariConfig config, RetryingConnector connector, Dialect dialect, Ticker ticker) {
         this.ticker = ticker;
         config.setExceptionOverride(new Evictions());
+        config.setMetricsTrackerFactory((_, _) -> metrics);
         this.source = new HikariDataSource(config);
         this.pool = (HikariPool) source.getHikariPoolMXBean();
         this.reserve = new ReservePool(config, pool);
@@ -72,6 +74,7 @@ final class ConnectionPool implements AutoCloseable {
             return mayUseReserve.isBound() && !isClosed() ? reserve.take() : take();
         } catch (SQLException timeout) {
             Interrupts.check();
+            metrics.countTimeout();
             if (isFull() && connector.outage().isEmpty()) {
                 var exhausted = exhausted();
                 reclaimFromStreams();
@@ -219,7 +222,7 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     List<Metric> metrics(String database) {
-        return new PoolMetrics(database).of(pool);
+        return metrics.of(database, pool, connectionsMax());
     }
 
     int connectionsMax() {

@@ -6,6 +6,7 @@ import org.jooq.DSLContext;
 import org.jooq.ExecuteContext;
 import org.jooq.ExecuteListener;
 import org.jooq.RecordMapperProvider;
+import org.jooq.Select;
 import org.jooq.conf.Settings;
 import org.jooq.impl.DSL;
 import org.jooq.impl.DefaultConfiguration;
@@ -100,7 +101,12 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
                     context.configuration().connectionProvider() instanceof JooqSession provider
                             ? provider.session()
                             : transactions.current();
-            context.exception(transactions.failed(failure, session));
+            var translated = transactions.failed(failure, session);
+            context.exception(
+                    translated instanceof OutcomeUnknown lost
+                                    && context.query() instanceof Select<?>
+                            ? lost.ofQuery()
+                            : translated);
         }
     }
 

@@ -48,7 +48,7 @@ public final class AccessOptions {
     public static final Option<String> RATE_CALLER = rate("GDD_RATE_CALLER");
 
     /** Rate limits per caller for single routes: {@code POST /loan=10/m,GET /books=5/s}. */
-    public static final Option<String> RATE_ROUTES = Option.text("GDD_RATE_ROUTES", "");
+    public static final Option<String> RATE_ROUTES = Option.text("GDD_RATE_ROUTES", "").live();
 
     /**
      * The claim of a login that has the id of the caller's tenant, such as {@code org_id}. Only the
@@ -78,7 +78,7 @@ public final class AccessOptions {
     private AccessOptions() {}
 
     private static Option<String> rate(String key) {
-        return Option.text(key, "").where(Rate::isRate, "a rate such as 600/m or 5/10s");
+        return Option.text(key, "").where(Rate::isRate, "a rate such as 600/m or 5/10s").live();
     }
 
     /** Whether typed clients may send credentials of callers, and of the program, to a service. */

@@ -1,6 +1,7 @@
 package io.doudou.jobs;
 
 import io.doudou.fault.ServiceException;
+import io.doudou.registry.Canary;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
@@ -8,6 +9,7 @@ import io.doudou.registry.Service;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Comparator;
+import java.util.List;
 
 /**
  * Decides which node of a service runs a job that only one of them should run: the one with the
@@ -23,8 +25,11 @@ record JobElection(Registry registry, Service own) {
     /** Whether this node runs the job; false when the registry does not respond. */
     boolean isElected(String job) {
         try {
-            return registry.lookup(own.name()).stream()
-                    .flatMap(service -> service.nodes().stream())
+            var nodes =
+                    registry.lookup(own.name()).stream()
+                            .flatMap(it -> it.nodes().stream())
+                            .toList();
+            return candidates(nodes, job).stream()
                     .map(Node::id)
                     .min(Comparator.naturalOrder())
                     .filter(own.nodes().getFirst().id()::equals)
@@ -39,5 +44,16 @@ record JobElection(Registry registry, Service own) {
                             + unavailable.getMessage());
             return false;
         }
+    }
+
+    /** Canaries stand aside only if all nodes know of that; else two would elect each other. */
+    private static List<Node> candidates(List<Node> nodes, String job) {
+        if (!nodes.stream().allMatch(Canary::isKnownTo)) {
+            return nodes;
+        }
+        var stable = nodes.stream().filter(it -> Canary.leavesTo(it, job)).toList();
+        return stable.isEmpty()
+                ? nodes.stream().filter(it -> Canary.of(it).isPresent()).toList()
+                : stable;
     }
 }

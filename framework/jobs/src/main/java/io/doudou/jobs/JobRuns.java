@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** Runs one job at its scheduled times, and counts the runs. */
@@ -46,6 +47,7 @@ final class JobRuns {
     private final Optional<JobLease> lease;
     private final Worker worker;
     private final RandomGenerator random;
+    private volatile boolean isLeftToOthers;
 
     // Used by the worker only.
     private boolean isLeaseUnavailable;
@@ -83,6 +85,11 @@ final class JobRuns {
         worker.start();
     }
 
+    /** Takes no lease while the test holds for the job's name. */
+    void leaveToOthers(Predicate<String> isLeft) {
+        isLeftToOthers = isLeft.test(job.name());
+    }
+
     private void runOnce() throws InterruptedException {
         if (lease.isPresent()) {
             runLeased(lease.get());
@@ -102,6 +109,10 @@ final class JobRuns {
      * Taking the lease counts as part of the run, so that a shutdown between the two loses none.
      */
     private void runLeased(JobLease shared) throws InterruptedException {
+        if (isLeftToOthers) {
+            job.clock().sleep(JobLease.INTERVAL);
+            return;
+        }
         if (!begin()) {
             return;
         }

@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** The jobs of an application, from its start to its stop. Thread-safe once started. */
@@ -31,6 +32,9 @@ public final class Jobs {
 
     // Written once by the thread that starts the jobs; read for metrics.
     private volatile List<JobRuns> started = List.of();
+
+    // Guarded by this.
+    private Predicate<String> isLeft = _ -> false;
 
     /**
      * Creates an empty set of jobs.
@@ -101,10 +105,22 @@ public final class Jobs {
      *
      * @param announced this node's services; the nodes of the first agree on one that runs a job
      */
-    public void begin(Registry registry, List<Service> announced) {
+    public synchronized void begin(Registry registry, List<Service> announced) {
         var own = announced.stream().findFirst();
         started = added.stream().map(job -> runs(job, registry, own)).toList();
+        started.forEach(it -> it.leaveToOthers(isLeft));
         started.forEach(JobRuns::start);
+    }
+
+    /** The names of the jobs that only one node runs. */
+    public List<String> namesForOneNode() {
+        return added.stream().filter(Job::isOnOneNode).map(Job::name).toList();
+    }
+
+    /** Takes no further leases of the jobs with these names, and again those of all others. */
+    public synchronized void leaveToOthers(Predicate<String> names) {
+        isLeft = names;
+        started.forEach(it -> it.leaveToOthers(names));
     }
 
     private JobRuns runs(Job job, Registry registry, Optional<Service> own) {

@@ -2,12 +2,14 @@ package io.doudou.management;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Adds the metrics of libraries such as Micrometer to the page, so that no name is there twice.
@@ -29,25 +31,30 @@ final class LibraryMetrics {
      * The whole page.
      *
      * @param own metrics that keep their names
+     * @param shared metrics under Micrometer's names, whose series join a library's of that name
      * @param jvm metrics that give way to a library's, which measure the same and have the labels
      *     that its dashboards expect
      */
-    String between(String own, String jvm) {
+    String between(String own, String shared, String jvm) {
         if (sources.isEmpty()) {
-            return own + jvm;
+            return own + shared + jvm;
         }
         var page = new StringBuilder(own);
         var taken = new HashSet<String>();
         MetricFamily.split(own).forEach(family -> taken.addAll(family.names()));
         var added = sources.stream().flatMap(source -> scrape(source).stream()).toList();
+        var joining = new ArrayList<>(MetricFamily.split(shared));
         var wanted = new HashSet<String>();
         added.forEach(family -> wanted.addAll(family.names()));
         for (var family : added) {
             var served = isIn(family, taken) ? renamed(family, taken, wanted) : family;
             taken.addAll(served.names());
             page.append(served.text());
+            joining.stream()
+                    .filter(it -> it.name().equals(served.name()))
+                    .forEach(it -> page.append(it.samples()));
         }
-        MetricFamily.split(jvm).stream()
+        Stream.concat(joining.stream(), MetricFamily.split(jvm).stream())
                 .filter(family -> !isIn(family, taken))
                 .forEach(family -> page.append(family.text()));
         return page.toString();

@@ -76,10 +76,9 @@ public final class Management implements Surface, NodeRecorder.Source {
             application.reportAtStart(address -> reportToken(address, application.settings()));
         }
         var metrics = new RequestMetrics(ticker);
-        return mounted(
-                routes(application, metrics),
-                route -> around(route, metrics, application),
-                application);
+        var pages = routes(application, metrics);
+        var root = application.settings().get(io.doudou.http.HttpOptions.ROUTE_ROOT_PATH);
+        return mounted(pages, new MeasuredRoutes(metrics, root, pages), application);
     }
 
     private static void reportToken(String address, Settings settings) {
@@ -108,11 +107,6 @@ public final class Management implements Surface, NodeRecorder.Source {
                         .filter(route -> PROBES.stream().anyMatch(route.path()::endsWith))
                         .collect(Collectors.toSet());
         return new Mount(routes, around, Optional.of(new OwnPort(ManagementOptions.PORT, shared)));
-    }
-
-    private static Filter around(Route route, RequestMetrics metrics, Mounted application) {
-        var path = application.settings().get(io.doudou.http.HttpOptions.ROUTE_ROOT_PATH);
-        return metrics.of(route.method(), path + route.path());
     }
 
     private List<Route> routes(Mounted application, RequestMetrics metrics) {

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** The lines of one metric in the text format of Prometheus: help, type and samples. */
 record MetricFamily(String name, List<String> lines) {
@@ -66,6 +67,14 @@ record MetricFamily(String name, List<String> lines) {
 
     String text() {
         return String.join("\n", lines) + "\n";
+    }
+
+    /** The text without help and type. */
+    String samples() {
+        return lines.stream()
+                .filter(it -> !isHead(it))
+                .map(it -> it + "\n")
+                .collect(Collectors.joining());
     }
 
     private static String nameIn(String line) {

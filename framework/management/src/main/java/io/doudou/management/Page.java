@@ -39,6 +39,8 @@ enum Page {
     NODE_DEAD_LETTERS("GetConsoleDeadLetters", "GET", "/api/dead-letters"),
     NODE_REPLAY("ReplayConsoleDeadLetters", "PUT", "/api/dead-letters/replay"),
     NODE_PROGRESS("GetConsoleDeadLetterProgress", "GET", "/api/dead-letters/progress"),
+    THREADS("GetConsoleThreads", "GET", "/api/threads"),
+    PROFILE("RecordConsoleProfile", "PUT", "/api/profile"),
     PEER("AnswerPeer", "POST", "/peer"),
     PROBLEM("GetProblem", "GET", "/problem");
 

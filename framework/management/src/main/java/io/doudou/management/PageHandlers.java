@@ -37,7 +37,7 @@ final class PageHandlers {
         this.application = application;
         this.health = health;
         this.documents = new Documents(application);
-        this.prometheus = new Prometheus(application, metrics, registryView);
+        this.prometheus = new Prometheus(application, metrics, registryView, ticker);
         this.registry = new RegistryPage(registryView, () -> !application.isStopping(), ticker);
         this.events = new EventsPage(application);
         this.logLevels = application.logLevels().map(LogLevelPage::new);
@@ -94,6 +94,8 @@ final class PageHandlers {
             case NODE_DEAD_LETTERS -> request -> console.get().deadLetters(request);
             case NODE_REPLAY -> request -> console.get().replay(request);
             case NODE_PROGRESS -> request -> console.get().progress(request);
+            case THREADS -> request -> console.get().threads(request);
+            case PROFILE -> request -> console.get().profile(request);
             case PEER -> request -> console.get().peer(request);
             case PROBLEM -> _ -> problem();
         };

@@ -5,15 +5,19 @@ import static io.doudou.management.MetricsText.head;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.fault.ServiceException;
+import io.doudou.figure.Metric;
 import io.doudou.http.Handler;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Surface;
 import io.doudou.management.recording.CallTotals;
 import io.doudou.management.recording.Recording;
+import io.doudou.registry.Canary;
 import io.doudou.registry.Roster;
+import io.doudou.registry.Service;
 import io.doudou.release.StricterRule;
 import io.doudou.task.WorkerStatus;
+import io.doudou.time.Ticker;
 import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import io.prometheus.metrics.instrumentation.jvm.JvmMetrics;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -23,7 +27,9 @@ import java.io.IOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /**
  * Serves all metrics in the text format of Prometheus: requests, registry, background work, the
@@ -41,13 +47,21 @@ final class Prometheus implements Handler {
     private final Recording recording;
     private final Roster registryView;
     private final LibraryMetrics libraries;
+    private final QueueMetrics queues;
+    private final BusyThreads busyThreads;
     private final String statusType;
     private final PrometheusRegistry jvm = new PrometheusRegistry();
     private final AtomicBoolean jvmIsRegistered = new AtomicBoolean();
     private final PrometheusTextFormatWriter writer =
             PrometheusTextFormatWriter.builder().setIncludeCreatedTimestamps(false).build();
 
-    Prometheus(Surface.Mounted application, RequestMetrics requests, Roster registryView) {
+    Prometheus(
+            Surface.Mounted application,
+            RequestMetrics requests,
+            Roster registryView,
+            Ticker ticker) {
+        this.queues = new QueueMetrics(application, ticker);
+        this.busyThreads = new BusyThreads(ticker);
         this.application = application;
         this.requests = requests;
         this.statusType =
@@ -58,17 +72,26 @@ final class Prometheus implements Handler {
     }
 
     @Override
-    public Response handle(Request request) throws IOException {
+    public Response handle(Request request) throws IOException, InterruptedException {
         registerJvm();
+        var isOfPool =
+                application.figures().stream()
+                        .collect(
+                                Collectors.partitioningBy(it -> it.name().startsWith("hikaricp_")));
         var own =
                 requestText()
                         + callText()
                         + registryText()
                         + MetricsText.of(WorkerStatus.figures(application.workers()))
-                        + MetricsText.of(application.figures());
+                        + MetricsText.of(isOfPool.getOrDefault(false, List.of()))
+                        + MetricsText.of(queues.all())
+                        + MetricsText.of(List.of(busyThreads.metric(), nodeInfo()));
+        var shared = statusText() + MetricsText.of(isOfPool.getOrDefault(true, List.of()));
         var ofJvm = new ByteArrayOutputStream();
         writer.write(ofJvm, jvm.scrape());
-        var page = libraries.between(own, ofJvm.toString(UTF_8));
+        var page =
+                libraries.between(
+                        own, shared, ofJvm.toString(UTF_8) + MetricsText.of(JvmMeters.now()));
         return Response.of(200, writer.getContentType(), page.getBytes(UTF_8));
     }
 
@@ -117,6 +140,50 @@ final class Prometheus implements Handler {
         return text.toString();
     }
 
+    /** Queries join it to other metrics for its labels. */
+    private Metric nodeInfo() {
+        var first = application.announced().stream().findFirst();
+        var name =
+                first.map(Service::name)
+                        .or(() -> application.settings().text("GDD_SERVICE_NAME"))
+                        .orElse("");
+        var isCanary = first.flatMap(it -> Canary.of(it.nodes().getFirst())).isPresent();
+        return Metric.gauge(
+                        "doudou_node_info", "The first service of this node, with its version.", 0)
+                .labelled(
+                        Map.of(
+                                "application",
+                                name,
+                                "version",
+                                first.map(Service::version).orElse(""),
+                                "canary",
+                                String.valueOf(isCanary)),
+                        1);
+    }
+
+    /** Requests by route and status, as Micrometer names them. */
+    private String statusText() {
+        var text = new StringBuilder();
+        var timings = requests.timingsByStatus();
+        var name = "http_server_requests_seconds";
+        head(text, name, "histogram", "Response time by route and status.");
+        timings.forEach(
+                it ->
+                        histogram(
+                                text,
+                                name,
+                                statusLabels(it),
+                                it.timing().buckets(),
+                                it.timing().seconds()));
+        head(text, name + "_max", "gauge", "The longest response time of the last two minutes.");
+        timings.forEach(
+                it ->
+                        text.append(
+                                "%s_max{%s} %s\n"
+                                        .formatted(name, statusLabels(it), it.secondsMax())));
+        return text.toString();
+    }
+
     private void statuses(StringBuilder text, String name, String type) {
         head(text, name, type, "Responses by status.");
         requests.statuses()
@@ -140,6 +207,23 @@ final class Prometheus implements Handler {
         head(text, name, "histogram", "Time until the response to an attempt of a call begins.");
         all.forEach(call -> histogram(text, name, labels(call), call.buckets(), call.seconds()));
         return text.toString();
+    }
+
+    private static String statusLabels(RequestMetrics.StatusTiming each) {
+        var outcome =
+                switch (each.status() / 100) {
+                    case 1 -> "INFORMATIONAL";
+                    case 2 -> "SUCCESS";
+                    case 3 -> "REDIRECTION";
+                    case 4 -> "CLIENT_ERROR";
+                    default -> "SERVER_ERROR";
+                };
+        return "method=\"%s\",outcome=\"%s\",status=\"%s\",uri=%s"
+                .formatted(
+                        each.timing().method(),
+                        outcome,
+                        each.status(),
+                        MetricsText.quoted(each.timing().path()));
     }
 
     private static String labels(CallTotals call) {

@@ -20,7 +20,7 @@ class LibraryMetricsTest {
                                 () -> "# TYPE wait_count gauge\nwait_count{a=\"} b\"} 2",
                                 () -> "app_wait_count 3\r\n"));
         try (var log = new LogLines(LibraryMetrics.class)) {
-            assertThat(List.of(metrics.between(OWN, ""), metrics.between(OWN, "")))
+            assertThat(List.of(metrics.between(OWN, "", ""), metrics.between(OWN, "", "")))
                     .containsOnly(
                             OWN
                                     + """
@@ -36,7 +36,7 @@ class LibraryMetricsTest {
     void aMetricOfTheJvmGivesWay() {
         var metrics = new LibraryMetrics(List.of(() -> "jvm_a 1.0E7\n"));
 
-        assertThat(metrics.between("", "# TYPE jvm_a gauge\njvm_a 2\njvm_b 3\n"))
+        assertThat(metrics.between("", "", "# TYPE jvm_a gauge\njvm_a 2\njvm_b 3\n"))
                 .isEqualTo("jvm_a 1.0E7\njvm_b 3\n");
     }
 
@@ -52,7 +52,7 @@ class LibraryMetricsTest {
                                 () -> "a_total 1\n# EOF\n",
                                 () -> "b NaN\n"));
         try (var log = new LogLines(LibraryMetrics.class)) {
-            assertThat(metrics.between(OWN, "")).isEqualTo(OWN + "b NaN\n");
+            assertThat(metrics.between(OWN, "", "")).isEqualTo(OWN + "b NaN\n");
             assertThat(log.with("are missing")).hasSize(3);
         }
     }

@@ -27,6 +27,15 @@ public final class Telemetry implements Tracing {
 
     private static final String SCOPE = "io.doudou";
 
+    private static final SpanRecorder.Span UNRECORDED =
+            new SpanRecorder.Span() {
+                @Override
+                public void failed(Throwable failure) {}
+
+                @Override
+                public void close() {}
+            };
+
     private final Supplier<OpenTelemetry> source;
     private volatile @Nullable Tracer tracer;
 
@@ -55,11 +64,22 @@ public final class Telemetry implements Tracing {
         return Optional.of(this::begin);
     }
 
-    private RecordedSpan begin(String name, Map<String, String> attributes) {
+    private SpanRecorder.Span begin(String name, Map<String, String> attributes) {
+        if (isOwnPolling()) {
+            return UNRECORDED;
+        }
         var builder = Attributes.builder();
         attributes.forEach((key, value) -> builder.put(key, value));
         var description = new SpanDescription(name, SpanKind.CLIENT, builder.build());
         return begin(description, Contexts.parent(CallScope.current()));
+    }
+
+    /** Requests, events and jobs have a caller, also on the framework's threads. */
+    private static boolean isOwnPolling() {
+        var scope = CallScope.current();
+        return !scope.hasCaller()
+                && scope.traceParent().isEmpty()
+                && Thread.currentThread().getName().startsWith("doudou-");
     }
 
     private RecordedSpan begin(SpanDescription description, Context parent) {

@@ -195,12 +195,25 @@ final class SourceQueue {
         return switch (presence) {
             case UNKNOWN -> hasLeftItsStore() ? Optional.of(gone) : Optional.empty();
             case DEFERRED ->
-                    Optional.of(
-                            "RabbitMQ was unreachable when the subscription began, and did not have"
-                                    + " its queue");
+                    wasNeverPublishedTo()
+                            ? Optional.empty()
+                            : Optional.of(
+                                    "RabbitMQ was unreachable when the subscription began, and did"
+                                            + " not have its queue");
             case FOUND -> Optional.of(gone);
             case MISSING -> Optional.empty();
         };
+    }
+
+    /**
+     * Each publisher creates the shared exchange first, so a new server without it has lost
+     * nothing.
+     */
+    private boolean wasNeverPublishedTo() throws IOException {
+        return broker.mayCreate()
+                && broker.routes().of(topic).stream()
+                        .allMatch(it -> it.exchange().equals(topology.exchange()))
+                && topology.lacksExchange();
     }
 
     /** The store of dead letters is created after its queue, and never expires. */

@@ -93,6 +93,20 @@ final class Topology {
         }
     }
 
+    /** Whether the server says that it lacks the shared exchange. */
+    boolean lacksExchange() throws IOException {
+        try {
+            request(channel -> channel.exchangeDeclarePassive(exchange));
+            return false;
+        } catch (IOException failure) {
+            var code = ServerConnection.replyCode(failure);
+            if (code != AMQP.NOT_FOUND && code != AMQP.ACCESS_REFUSED) {
+                throw failure;
+            }
+            return code == AMQP.NOT_FOUND;
+        }
+    }
+
     /** Whether the server says that it has this queue. */
     boolean hasQueue(String name) throws IOException {
         return exists(name).orElse(false);

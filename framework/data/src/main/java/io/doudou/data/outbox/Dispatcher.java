@@ -9,6 +9,8 @@ import io.doudou.data.DatabaseUnavailable;
 import io.doudou.data.OutcomeUnknown;
 import io.doudou.data.StatementRefused;
 import io.doudou.data.TransactionConflict;
+import io.doudou.fault.Unknown;
+import io.doudou.fault.Unreachable;
 import io.doudou.task.Worker;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
@@ -30,6 +32,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -71,6 +74,9 @@ final class Dispatcher implements AutoCloseable {
     private final Worker worker;
     private final AtomicLong delivered = new AtomicLong();
     private final AtomicLong failed = new AtomicLong();
+
+    /** Until the next delivery. */
+    private final AtomicBoolean isOutageLogged = new AtomicBoolean();
 
     /** The ids of slow events that the broker is still processing. */
     private final Set<Long> leftBehind = ConcurrentHashMap.newKeySet();
@@ -478,7 +484,10 @@ final class Dispatcher implements AutoCloseable {
     private Attempt deliver(StoredEvent event) {
         try {
             var attempt = broker.publish(event);
-            delivered.addAndGet(attempt.isDelivered() ? 1 : 0);
+            if (attempt.isDelivered()) {
+                delivered.incrementAndGet();
+                isOutageLogged.set(false);
+            }
             return attempt;
         } catch (Throwable failure) {
             // Errors too: the event is still stored, and the next one may succeed.
@@ -501,7 +510,18 @@ final class Dispatcher implements AutoCloseable {
         }
     }
 
-    private static void warn(StoredEvent event, @Nullable Throwable failure) {
+    private void warn(StoredEvent event, @Nullable Throwable failure) {
+        if (failure instanceof Unreachable || failure instanceof Unknown) {
+            if (!isOutageLogged.getAndSet(true)) {
+                LOG.log(
+                        Level.WARNING,
+                        event
+                                + " could not be delivered and will be retried; all events stay in"
+                                + " the outbox until the broker takes them",
+                        failure);
+            }
+            return;
+        }
         LOG.log(
                 Level.WARNING,
                 "%s could not be delivered and will be retried; to discard it, delete it from %s"

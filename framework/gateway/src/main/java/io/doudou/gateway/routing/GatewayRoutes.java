@@ -5,6 +5,7 @@ import io.doudou.fault.Fault;
 import io.doudou.gateway.forward.Kind;
 import io.doudou.http.Route;
 import io.doudou.http.loop.Engine;
+import io.doudou.option.LiveSettings;
 import io.doudou.option.Settings;
 import io.doudou.protocol.Head;
 import io.doudou.registry.Registry;
@@ -30,7 +31,7 @@ public final class GatewayRoutes implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(GatewayRoutes.class.getName());
 
-    private final RoutingSettings settings;
+    private volatile RoutingSettings settings;
     private final DescriptionSource source;
     private final IntSupplier dice;
     private final Ticker ticker;
@@ -89,13 +90,24 @@ public final class GatewayRoutes implements AutoCloseable {
             BiPredicate<String, String> isOwn,
             RandomGenerator random,
             Ticker ticker) {
-        return start(
-                RoutingSettings.of(settings, own),
-                registry,
-                new DescriptionClient(settings, engine, ticker),
-                isOwn,
-                () -> random.nextInt(VersionRule.ALL),
-                ticker);
+        var routes =
+                start(
+                        RoutingSettings.of(settings, own),
+                        registry,
+                        new DescriptionClient(settings, engine, ticker),
+                        isOwn,
+                        () -> random.nextInt(VersionRule.ALL),
+                        ticker);
+        LiveSettings.of(settings).follow(routes::prepareVersions);
+        return routes;
+    }
+
+    private Runnable prepareVersions(Settings next) {
+        var changed = settings.withVersionsOf(next);
+        return () -> {
+            settings = changed;
+            changes.release();
+        };
     }
 
     static GatewayRoutes start(

@@ -5,6 +5,7 @@ import io.doudou.registry.Node;
 
 import java.util.List;
 import java.util.function.IntSupplier;
+import java.util.stream.Stream;
 
 /**
  * The nodes of one route, divided by the rules for versions. Immutable.
@@ -18,15 +19,25 @@ record NodeChoice(List<Node> usual, List<NodeChoice.Branch> branches) {
     record Branch(VersionRule rule, List<Node> nodes) {}
 
     /**
-     * @param rules those of the members' service
+     * @param own the gateway's rules for the members' service
      */
-    static NodeChoice of(List<Member> members, List<VersionRule> rules) {
+    static NodeChoice of(List<Member> members, List<VersionRule> own) {
+        var rules =
+                Stream.concat(own.stream(), VersionRule.announced(members, own).stream()).toList();
         var versions = rules.stream().map(VersionRule::version).toList();
         var usual =
                 ifHealthy(members.stream().filter(it -> !versions.contains(it.version())).toList());
         return new NodeChoice(
                 usual.isEmpty() ? members.stream().map(Member::node).toList() : usual,
                 rules.stream().map(rule -> branch(rule, members)).toList());
+    }
+
+    NodeChoice withoutRandomShares() {
+        return new NodeChoice(
+                usual,
+                branches.stream()
+                        .map(it -> new Branch(it.rule().withoutRandomShare(), it.nodes()))
+                        .toList());
     }
 
     private static Branch branch(VersionRule rule, List<Member> members) {

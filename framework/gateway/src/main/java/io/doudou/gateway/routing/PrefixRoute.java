@@ -32,7 +32,10 @@ record PrefixRoute(Prefix prefix, Mount mount, NodeChoice choice, boolean keepsH
                         basePath,
                         !prefix.has(Prefix.Word.VERBATIM),
                         prefix.has(Prefix.Word.STICKY)),
-                NodeChoice.of(usable, settings.rules(prefix.service())),
+                prefix.has(Prefix.Word.STICKY)
+                        ? NodeChoice.of(usable, settings.rules(prefix.service()))
+                                .withoutRandomShares()
+                        : NodeChoice.of(usable, settings.rules(prefix.service())),
                 !settings.isFixed(prefix.service()));
     }
 

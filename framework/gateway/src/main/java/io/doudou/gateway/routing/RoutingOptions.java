@@ -25,9 +25,10 @@ public final class RoutingOptions {
     /**
      * Sends some requests to one version of a service, separated by commas: {@code orders=2.0 10%}
      * for a share, or {@code orders=2.0 X-Canary:yes} for those with a header. All other requests
-     * go to the other versions.
+     * go to the other versions. It holds only at the gateway; {@code GDD_CANARY} holds for all
+     * callers.
      */
-    public static final Option<String> VERSIONS = Option.text("GDD_GATEWAY_VERSIONS", "");
+    public static final Option<String> VERSIONS = Option.text("GDD_GATEWAY_VERSIONS", "").live();
 
     /**
      * The time in which single routes must begin their response, in place of {@code

@@ -91,6 +91,17 @@ record RoutingSettings(
         }
     }
 
+    /**
+     * Returns a copy with the rules for versions of these settings.
+     *
+     * @throws IllegalArgumentException if they are invalid
+     */
+    RoutingSettings withVersionsOf(Settings settings) {
+        var rules = VersionRule.parse(settings.get(RoutingOptions.VERSIONS));
+        prefixes.forEach(prefix -> checkSticky(prefix, rules));
+        return new RoutingSettings(services, system, prefixes, rules, fixed, lacksMetadata, limits);
+    }
+
     private static void checkSticky(Prefix prefix, List<VersionRule> versions) {
         var isShared =
                 versions.stream()

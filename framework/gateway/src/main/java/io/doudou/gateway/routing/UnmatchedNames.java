@@ -1,5 +1,6 @@
 package io.doudou.gateway.routing;
 
+import io.doudou.registry.Canary;
 import io.doudou.registry.Service;
 
 import java.lang.System.Logger;
@@ -35,7 +36,22 @@ final class UnmatchedNames {
                             .noneMatch(each -> each.version().equals(rule.version()))) {
                 warn(RoutingOptions.VERSIONS.key(), name);
             }
+            if (hasPlainNode(rule, listed) && checked.add(name + " for others")) {
+                LOG.log(
+                        Level.WARNING,
+                        "{0} holds only at the gateway, so {1} still gets the calls of other"
+                            + " services, events and jobs; set GDD_CANARY for that service instead",
+                        RoutingOptions.VERSIONS.key(),
+                        name);
+            }
         }
+    }
+
+    private static boolean hasPlainNode(VersionRule rule, Map<String, List<Service>> listed) {
+        return listed.getOrDefault(rule.service(), List.of()).stream()
+                .filter(it -> it.version().equals(rule.version()))
+                .flatMap(it -> it.nodes().stream())
+                .anyMatch(it -> Canary.of(it).isEmpty());
     }
 
     private static void warn(String setting, String name) {

@@ -1,8 +1,11 @@
 package io.doudou.gateway.routing;
 
+import io.doudou.registry.Canary;
+
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -16,7 +19,7 @@ import java.util.regex.Pattern;
 record VersionRule(String service, String version, int share, String header, String value) {
 
     /** The share of all requests. */
-    static final int ALL = 10_000;
+    static final int ALL = Canary.ALL;
 
     private static final Pattern ENTRY =
             Pattern.compile(
@@ -51,6 +54,29 @@ record VersionRule(String service, String version, int share, String header, Str
             rules.add(new VersionRule(service, parts.group(2), share, "", ""));
         }
         return List.copyOf(rules);
+    }
+
+    /** The rules that canaries announce, for the versions without one of the gateway's own. */
+    static List<VersionRule> announced(List<Member> members, List<VersionRule> own) {
+        var rules = new ArrayList<VersionRule>();
+        var versions = new HashSet<>(own.stream().map(VersionRule::version).toList());
+        for (var member : members) {
+            var canary = Canary.of(member.node());
+            if (canary.isPresent() && versions.add(member.version())) {
+                rules.add(new VersionRule("", member.version(), canary.get().share(), "", ""));
+                if (!canary.get().tag().isEmpty()) {
+                    rules.add(
+                            new VersionRule(
+                                    "", member.version(), 0, Canary.HEADER, canary.get().tag()));
+                }
+            }
+        }
+        return rules;
+    }
+
+    /** A random share would move the clients of a sticky prefix between versions. */
+    VersionRule withoutRandomShare() {
+        return new VersionRule(service, version, share == ALL ? ALL : 0, header, value);
     }
 
     private static IllegalArgumentException wrong(String entry, String advice) {

@@ -1,9 +1,11 @@
 package io.doudou.http.client;
 
+import io.doudou.call.CallScope;
 import io.doudou.fault.ServiceException;
 import io.doudou.http.Outgoing;
 import io.doudou.http.socket.Failover;
 import io.doudou.http.socket.TimeLimit;
+import io.doudou.registry.Canary;
 import io.doudou.registry.Node;
 
 import org.jspecify.annotations.Nullable;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 /**
@@ -24,18 +27,26 @@ final class BalancedCall implements Failover {
     private final CallStrategy strategy;
     private final CalledMethod method;
     private final int retriesMax;
+    private final RandomGenerator random;
     private final @Nullable OnceAttempts once;
     private final List<ServiceException> failures = new ArrayList<>(0);
     private Set<String> tried = Set.of();
     private int attempts;
     private boolean isSent;
 
+    /** Chosen when the call first meets a canary. */
+    private int canaryDice = -1;
+
+    private final CallScope scope = CallScope.current();
+
     BalancedCall(
             Outgoing request,
             TimeLimit limit,
             CallStrategy strategy,
             CalledMethod method,
-            int retriesMax) {
+            int retriesMax,
+            RandomGenerator random) {
+        this.random = random;
         this.request = request;
         this.limit = limit;
         this.strategy = strategy;
@@ -67,8 +78,19 @@ final class BalancedCall implements Failover {
 
     /** The nodes that may get this call now. */
     Candidates candidates() {
-        var all = strategy.narrow(method.candidates());
+        var all = ofOwnSide(strategy.narrow(method.candidates()));
         return once == null ? all : once.narrow(all);
+    }
+
+    /** A gateway has chosen the side already. */
+    private Candidates ofOwnSide(Candidates all) {
+        if (all.split().canaries().isEmpty() || strategy instanceof RelayedCall) {
+            return all;
+        }
+        if (canaryDice < 0) {
+            canaryDice = random.nextInt(Canary.ALL);
+        }
+        return all.ofSide(scope.metadata().getOrDefault(Canary.KEY, ""), canaryDice, tried);
     }
 
     void beginAttempt(Node node) {

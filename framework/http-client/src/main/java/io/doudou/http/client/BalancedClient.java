@@ -9,6 +9,7 @@ import io.doudou.http.socket.TimeLimit;
 import io.doudou.time.Ticker;
 
 import java.time.Duration;
+import java.util.random.RandomGenerator;
 
 /**
  * A load-balancing client of one service. Thread-safe.
@@ -23,6 +24,7 @@ final class BalancedClient implements Client, AutoCloseable {
     private final CalledMethods methods;
     private final RetryStep steps;
     private final CallFilters filters;
+    private final RandomGenerator random;
 
     /**
      * Creates a client; connections are opened on demand.
@@ -38,6 +40,7 @@ final class BalancedClient implements Client, AutoCloseable {
             Ticker ticker) {
         this.peers = peers;
         this.filters = filters;
+        this.random = rules.random();
         peers.reportTo(filters);
         this.methods = new CalledMethods(peers, balancing, ticker);
         var send = new SendStep(filters, attemptTimeout, ticker);
@@ -56,7 +59,8 @@ final class BalancedClient implements Client, AutoCloseable {
 
     NodeResponse send(Outgoing request, TimeLimit limit, CallStrategy strategy) {
         var call =
-                new BalancedCall(request, limit, strategy, methods.of(request), steps.retriesMax());
+                new BalancedCall(
+                        request, limit, strategy, methods.of(request), steps.retriesMax(), random);
         try {
             return steps.run(call);
         } catch (ServiceException failure) {

@@ -56,7 +56,11 @@ final class CalledMethod {
         this.last =
                 new AtomicReference<>(
                         new Candidates(
-                                Peers.View.EMPTY, List.of(), Map.of(), balancing.selector()));
+                                Peers.View.EMPTY,
+                                List.of(),
+                                Map.of(),
+                                balancing.selector(),
+                                CanarySplit.NONE));
     }
 
     Peers peers() {
@@ -76,7 +80,8 @@ final class CalledMethod {
         var selector = isAll ? balancing.selector() : ofSubset;
         var byId = new HashMap<String, Candidate>();
         view.peers().forEach((id, peer) -> byId.put(id, candidate(peer, before, selector)));
-        return new Candidates(view, isAll ? view.nodes() : nodes, byId, selector);
+        return new Candidates(
+                view, isAll ? view.nodes() : nodes, byId, selector, CanarySplit.of(nodes));
     }
 
     /**

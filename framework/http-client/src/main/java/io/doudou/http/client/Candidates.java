@@ -18,14 +18,35 @@ import java.util.stream.Stream;
  * @param view from which they were taken
  */
 record Candidates(
-        Peers.View view, List<Node> nodes, Map<String, Candidate> byId, Selector selector) {
+        Peers.View view,
+        List<Node> nodes,
+        Map<String, Candidate> byId,
+        Selector selector,
+        CanarySplit split) {
 
     @Nullable Candidate get(Node node) {
         return byId.get(node.id());
     }
 
     Candidates within(List<Node> others) {
-        return new Candidates(view, others, byId, selector);
+        return new Candidates(view, others, byId, selector, split);
+    }
+
+    /**
+     * The side of a canary's rule that a call belongs to. It goes to the others if none of those
+     * can take it, and a canary's call also when it has failed there.
+     */
+    Candidates ofSide(String tag, int dice, Set<String> tried) {
+        var wanting = within(split.wanting(tag, dice));
+        var usual = within(split.usual());
+        if (wanting.all().anyMatch(it -> isAvailable(it) && !tried.contains(it.node().id()))) {
+            return wanting;
+        }
+        return usual.all().anyMatch(Candidates::isAvailable) ? usual : this;
+    }
+
+    private static boolean isAvailable(Candidate candidate) {
+        return candidate.isServing() && candidate.peer().isReachable();
     }
 
     /** The nodes that are in service; all nodes if none of those can take the call. */

@@ -51,6 +51,15 @@ final class SchedulerWatch implements Runnable {
     /** Meanwhile a thread may be late for so many checks: more carriers would starve the JIT. */
     private static final int COLD_CHECKS = 10;
 
+    /** With so long between two checks, the process was frozen. */
+    private static final Duration FREEZE_MIN = Duration.ofSeconds(10);
+
+    /**
+     * For so long after that, carriers are added only once: the JDK keeps them while any work
+     * comes.
+     */
+    private static final Duration THAW_TIME = Duration.ofSeconds(5);
+
     /** How many checks follow the start of a handler. */
     private static final int CHECKS_AFTER_START = 50;
 
@@ -81,6 +90,8 @@ final class SchedulerWatch implements Runnable {
     // Confined to the watch's thread.
     private @Nullable CarrierThreads carriers;
     private Probe probe = new Probe();
+    private long checkedNanos;
+    private long thawEndNanos;
 
     /**
      * @param schedulers called when a virtual thread is late
@@ -143,6 +154,8 @@ final class SchedulerWatch implements Runnable {
     @Override
     public void run() {
         try {
+            checkedNanos = ticker.nanos();
+            thawEndNanos = checkedNanos;
             probe = Probe.start();
             while (isNeeded()) {
                 for (int i = 0; i < CHECKS_AFTER_START; i++) {
@@ -189,6 +202,9 @@ final class SchedulerWatch implements Runnable {
     }
 
     private void check() {
+        if (isThawing() && !probe.hasRun() && carriers != null && carriers.isRaised()) {
+            return;
+        }
         if (!probe.hasRun() && isCold() && ++probe.checks < COLD_CHECKS) {
             return;
         }
@@ -205,6 +221,16 @@ final class SchedulerWatch implements Runnable {
         }
         queues.setCrowded(carriers != null && carriers.isRaisedFar());
         queues.review();
+    }
+
+    /** Threads that catch up after the process was frozen look like handlers that compute. */
+    private boolean isThawing() {
+        long now = ticker.nanos();
+        if (now - checkedNanos > FREEZE_MIN.toNanos()) {
+            thawEndNanos = now + THAW_TIME.toNanos();
+        }
+        checkedNanos = now;
+        return now - thawEndNanos < 0;
     }
 
     private void onTime(CarrierThreads known) {

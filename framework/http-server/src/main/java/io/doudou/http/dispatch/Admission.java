@@ -42,7 +42,7 @@ public final class Admission {
 
     private final List<Authenticator> authenticators;
     private final Ticker ticker;
-    private final RateLimits limits;
+    private final LiveRateLimits limits;
     private final CallerTenants tenants;
     private final @Nullable ServiceCallers services;
     private final String challenge;
@@ -52,7 +52,8 @@ public final class Admission {
 
     /** Has no logins and no rate limits. Routes that need a login refuse all remote callers. */
     public static Admission open() {
-        return new Admission(List.of(), RateLimits.NONE, CallerTenants.NONE, null, Ticker.system());
+        return new Admission(
+                List.of(), LiveRateLimits.none(), CallerTenants.NONE, null, Ticker.system());
     }
 
     /**
@@ -65,7 +66,7 @@ public final class Admission {
             List<Authenticator> authenticators, Settings settings, Ticker ticker) {
         return new Admission(
                 authenticators,
-                RateLimits.of(settings, ticker),
+                LiveRateLimits.of(settings, !authenticators.isEmpty(), ticker),
                 CallerTenants.of(settings),
                 null,
                 ticker);
@@ -78,7 +79,7 @@ public final class Admission {
 
     private Admission(
             List<Authenticator> authenticators,
-            RateLimits limits,
+            LiveRateLimits limits,
             CallerTenants tenants,
             @Nullable ServiceCallers services,
             Ticker ticker) {
@@ -115,7 +116,7 @@ public final class Admission {
 
     /** Whether callers are checked at all, because there are logins or rate limits. */
     public boolean isEnabled() {
-        return !authenticators.isEmpty() || !limits.isNone();
+        return !authenticators.isEmpty() || limits.isEnabled();
     }
 
     /**
@@ -137,9 +138,10 @@ public final class Admission {
         if (route.access().isEmpty() || (access.equals(Access.ANYONE) && !isEnabled())) {
             return Surface.Mount.NO_FILTER;
         }
-        return limits.isNone()
-                ? (request, next) -> admit(route, access, request, next)
-                : (request, next) -> limited(route, access, request, next, refusals);
+        return (request, next) ->
+                limits.current().isNone()
+                        ? admit(route, access, request, next)
+                        : limited(route, access, request, next, refusals);
     }
 
     private Response limited(
@@ -149,7 +151,7 @@ public final class Admission {
             Handler next,
             BiFunction<Fault, Request, Response> refusals)
             throws Exception {
-        var ofAddress = limits.ofAddress(request);
+        var ofAddress = limits.current().ofAddress(request);
         if (ofAddress != null && ofAddress.isExceeded()) {
             return tooMany(ofAddress, request, refusals);
         }
@@ -158,7 +160,7 @@ public final class Admission {
                 access,
                 request,
                 admitted -> {
-                    var ofCaller = limits.ofCaller(Caller.current(), route, admitted);
+                    var ofCaller = limits.current().ofCaller(Caller.current(), route, admitted);
                     if (ofCaller != null && ofCaller.isExceeded()) {
                         return tooMany(ofCaller, admitted, refusals);
                     }

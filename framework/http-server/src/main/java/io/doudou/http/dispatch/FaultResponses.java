@@ -20,6 +20,7 @@ import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.IdempotencyKey;
 import io.doudou.http.text.Overload;
 import io.doudou.protocol.ProblemDocument;
+import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
 
@@ -44,7 +45,8 @@ public record FaultResponses(
         @Nullable ErrorForm<?> form,
         int invalidStatus,
         UpstreamRefusals upstream,
-        FaultTexts texts) {
+        FaultTexts texts,
+        OutageLog outages) {
 
     private static final Logger LOG = System.getLogger(FaultResponses.class.getName());
 
@@ -60,7 +62,14 @@ public record FaultResponses(
 
     /** Like {@link #FaultResponses(int)}, for a server with logins. */
     public FaultResponses(int cancelledStatus, Admission admission, UpstreamRefusals upstream) {
-        this(cancelledStatus, admission, null, INVALID, upstream, FaultTexts.ofProgram());
+        this(
+                cancelledStatus,
+                admission,
+                null,
+                INVALID,
+                upstream,
+                FaultTexts.ofProgram(),
+                new OutageLog(LOG, Ticker.system()));
     }
 
     /**
@@ -72,14 +81,15 @@ public record FaultResponses(
         return other == form
                 ? this
                 : new FaultResponses(
-                        cancelledStatus, admission, other, invalidStatus, upstream, texts);
+                        cancelledStatus, admission, other, invalidStatus, upstream, texts, outages);
     }
 
     /** Returns a copy with another status for invalid HTTP requests. */
     FaultResponses withInvalidStatus(int status) {
         return status == invalidStatus
                 ? this
-                : new FaultResponses(cancelledStatus, admission, form, status, upstream, texts);
+                : new FaultResponses(
+                        cancelledStatus, admission, form, status, upstream, texts, outages);
     }
 
     /** Returns a copy that responds in the language of a request with these headers. */
@@ -90,7 +100,8 @@ public record FaultResponses(
                 form,
                 invalidStatus,
                 upstream,
-                texts.forCaller(headers));
+                texts.forCaller(headers),
+                outages);
     }
 
     /**
@@ -289,7 +300,7 @@ public record FaultResponses(
                 cancelledStatus, "request.cancelled", "The request's deadline was exceeded.");
     }
 
-    private static Fault log(Throwable failure, Fault fault, String message) {
+    private Fault log(Throwable failure, Fault fault, String message) {
         switch (failure) {
             case Fault own ->
                     LOG.log(Level.WARNING, message + origin(own) + ": " + own.getMessage());
@@ -300,6 +311,8 @@ public record FaultResponses(
                     LOG.log(
                             Level.WARNING,
                             message + statusText(fault) + origin(call) + ": " + call.getMessage());
+            case Answered _ when fault.status() == 503 ->
+                    outages.failed(fault.code(), message, failure);
             default -> LOG.log(Level.ERROR, message, failure);
         }
         return fault;

@@ -10,6 +10,7 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Surface;
+import io.doudou.http.UnroutedFilter;
 import io.doudou.http.filter.Compression;
 import io.doudou.http.filter.Decompression;
 import io.doudou.http.filter.Ranges;
@@ -205,7 +206,14 @@ public final class Filters {
      * @param path as the client sent it
      */
     Handler aroundRefusal(Route route, Handler handler, String path) {
-        return around(builtIn, catchingFailures(route, handler, request -> path));
+        var all = new ArrayList<Filter>();
+        for (var each : around.outer()) {
+            if (each instanceof UnroutedFilter unrouted) {
+                all.add(unrouted.ofUnrouted(route.method()));
+            }
+        }
+        all.addAll(builtIn);
+        return around(all, catchingFailures(route, handler, request -> path));
     }
 
     /**

@@ -78,6 +78,16 @@ record RateLimits(
                 : Optional.of(new RateLimit(name, Rate.parse(rate), ticker));
     }
 
+    /** Returns a copy in which each limit that has not changed goes on counting. */
+    RateLimits withCountsOf(RateLimits before) {
+        var kept = new HashMap<>(routes);
+        kept.replaceAll((route, limit) -> limit.orEqual(before.routes.get(route)));
+        return new RateLimits(
+                address.map(it -> it.orEqual(before.address.orElse(null))),
+                caller.map(it -> it.orEqual(before.caller.orElse(null))),
+                Map.copyOf(kept));
+    }
+
     boolean isNone() {
         return address.isEmpty() && caller.isEmpty() && routes.isEmpty();
     }

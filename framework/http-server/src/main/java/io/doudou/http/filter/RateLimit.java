@@ -5,6 +5,8 @@ import io.doudou.http.text.Rate;
 import io.doudou.time.Ticker;
 import io.doudou.time.pace.TokenBucket;
 
+import org.jspecify.annotations.Nullable;
+
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -67,6 +69,11 @@ public final class RateLimit {
                     ? limited.with("Retry-After", Long.toString(seconds))
                     : limited;
         }
+    }
+
+    /** The earlier limit with its counts if it has the same rate, and else this one. */
+    public RateLimit orEqual(@Nullable RateLimit earlier) {
+        return earlier != null && earlier.rate.equals(rate) ? earlier : this;
     }
 
     private String policy() {

@@ -13,6 +13,7 @@ import io.doudou.http.items.ItemFormat;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.http.wire.PlaceholderParent;
 import io.doudou.http.wire.ScopeHeaders;
+import io.doudou.registry.Canary;
 import io.doudou.time.Ticker;
 
 import java.util.LinkedHashMap;
@@ -33,6 +34,8 @@ public record Scope(Ticker ticker, Deadline deadline, RequestIds ids, Set<String
 
     /** The address of callers in this process. */
     private static final String MEMORY = "memory";
+
+    private static final int TAG_CHARS_MAX = 64;
 
     @Override
     public Response filter(Request request, Handler next) throws Exception {
@@ -70,7 +73,7 @@ public record Scope(Ticker ticker, Deadline deadline, RequestIds ids, Set<String
                 deadline(headers),
                 PlaceholderParent.unlessPlaceholder(headers.get(HeaderNames.TRACE_PARENT)),
                 traceState(headers),
-                metadata(headers));
+                withCanaryTag(metadata(headers), headers));
     }
 
     /** Several headers are one list (W3C Trace Context). */
@@ -78,6 +81,18 @@ public record Scope(Ticker ticker, Deadline deadline, RequestIds ids, Set<String
         return headers.get(HeaderNames.TRACE_STATE) == null
                 ? Optional.empty()
                 : Optional.of(String.join(",", headers.all(HeaderNames.TRACE_STATE)));
+    }
+
+    /** As metadata, the header also reaches a canary behind other services. */
+    private static Map<String, String> withCanaryTag(
+            Map<String, String> metadata, FieldList headers) {
+        var tag = headers.get(Canary.HEADER);
+        if (tag == null || tag.length() > TAG_CHARS_MAX) {
+            return metadata;
+        }
+        var more = new LinkedHashMap<>(metadata);
+        more.put(Canary.KEY, tag);
+        return more;
     }
 
     private Map<String, String> metadata(FieldList headers) {

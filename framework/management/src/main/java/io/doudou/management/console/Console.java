@@ -221,6 +221,35 @@ public final class Console {
         return PeerEndpoint.response(200, copy.putIfNotEmpty("notFound", Json.texts(notFound)));
     }
 
+    /** The threads of one node. */
+    public Response threads(Request request) throws InterruptedException {
+        var dump = askNodeOrSelf(Kind.THREADS, request);
+        var groups =
+                Untrusted.copyEach(dump, "groups", "count", "state", "virtual", "names", "stack");
+        return PeerEndpoint.response(200, Untrusted.copy(dump, "threads").put("groups", groups));
+    }
+
+    /** Records a short profile of one node. */
+    public Response profile(Request request) throws InterruptedException {
+        var profile = askNodeOrSelf(Kind.PROFILE, request);
+        var json =
+                Untrusted.copy(profile, "seconds", "samples")
+                        .put(
+                                "methods",
+                                Untrusted.copyEach(
+                                        profile, "methods", "method", "samples", "stack"));
+        return PeerEndpoint.response(200, json.putIfNotEmpty("jfr", profile.at("jfr").text()));
+    }
+
+    private Json askNodeOrSelf(Kind kind, Request request) throws InterruptedException {
+        access.requireTrusted(request);
+        if (!text(Input.of(request), "node").isEmpty()) {
+            return askNode(kind, request);
+        }
+        var self = peers.askAll(question(Kind.ABOUT, Json.object(), request), _ -> false);
+        return peers.askOne(self.answers().getFirst(), question(kind, Json.object(), request));
+    }
+
     /** Passes the query to the node that it names. */
     private Json askNode(Kind kind, Request request) throws InterruptedException {
         access.requireTrusted(request);

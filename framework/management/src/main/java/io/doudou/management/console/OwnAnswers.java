@@ -8,6 +8,8 @@ import io.doudou.registry.Node;
 import io.doudou.release.Release;
 import io.doudou.time.Ticker;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +25,10 @@ final class OwnAnswers {
     private final Surface.Mounted application;
     private final OwnPages pages;
     private final Tickets tickets;
+
+    /** Null in a runtime without the Flight Recorder. */
+    private final @Nullable Profiler profiler;
+
     private final Recording recording;
     private final OwnState state;
     private final ContractView contracts;
@@ -37,6 +43,8 @@ final class OwnAnswers {
         this.application = application;
         this.pages = pages;
         this.tickets = tickets;
+        this.profiler =
+                ModuleLayer.boot().findModule("jdk.jfr").isPresent() ? new Profiler(ticker) : null;
         this.recording = Recording.of(application);
         this.state = new OwnState(application, settings, recording, pages, ticker);
         this.contracts =
@@ -113,7 +121,19 @@ final class OwnAnswers {
             case PROGRESS -> pages.progress(question.text("query"));
             case REPLAY -> pages.replay(question.text("query"));
             case LOG_LEVEL -> changeLevel(question);
+            case THREADS -> ThreadDump.take();
+            case PROFILE -> profile();
         };
+    }
+
+    private Json profile() throws IOException, InterruptedException {
+        if (profiler == null) {
+            throw new Fault(
+                    409,
+                    "console.no-recorder",
+                    "The node's Java runtime lacks the module jdk.jfr.");
+        }
+        return profiler.record();
     }
 
     private Json service(Question question) throws InterruptedException, IOException {

@@ -25,18 +25,29 @@ record Question(Kind kind, Json arguments, boolean isTrusted) {
         DEAD_LETTERS,
         PROGRESS,
         REPLAY,
-        LOG_LEVEL;
+        LOG_LEVEL,
+        THREADS,
+        PROFILE;
 
         /** Whether it is answered only for a trusted user. */
         boolean isPrivate() {
             return switch (this) {
                 case ABOUT, MAP, SERVICE, DOCUMENT, SETTINGS -> false;
-                case CONTRACTS, TRACES, TRACE, DEAD_LETTERS, PROGRESS, REPLAY, LOG_LEVEL -> true;
+                case CONTRACTS,
+                        TRACES,
+                        TRACE,
+                        DEAD_LETTERS,
+                        PROGRESS,
+                        REPLAY,
+                        LOG_LEVEL,
+                        THREADS,
+                        PROFILE ->
+                        true;
             };
         }
 
         boolean isChange() {
-            return this == REPLAY || this == LOG_LEVEL;
+            return this == REPLAY || this == LOG_LEVEL || this == PROFILE;
         }
     }
 

@@ -1,5 +1,6 @@
 package io.doudou.management.console;
 
+import io.doudou.api.Internal;
 import io.doudou.option.Setting;
 import io.doudou.time.Ticker;
 
@@ -14,7 +15,8 @@ import java.util.concurrent.Callable;
  * background, once at a time and only while it is wanted; a caller waits a bounded time, and then
  * gets the previous value. Thread-safe.
  */
-final class Refreshed<T> {
+@Internal
+public final class Refreshed<T> {
 
     /** How long a value is used without a new read. */
     private static final Duration FRESH = Duration.ofMillis(500);
@@ -31,13 +33,13 @@ final class Refreshed<T> {
     private long readNanos;
     private String problem = "";
 
-    Refreshed(Callable<T> source, Ticker ticker) {
+    public Refreshed(Callable<T> source, Ticker ticker) {
         this.source = source;
         this.ticker = ticker;
     }
 
     /** The newest value after at most this long; empty if there is no recent one. */
-    Optional<T> get(Duration waitMax) throws InterruptedException {
+    public Optional<T> get(Duration waitMax) throws InterruptedException {
         var thread = refresh();
         if (thread.isPresent()) {
             thread.get().join(waitMax);

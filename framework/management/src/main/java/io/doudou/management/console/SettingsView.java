@@ -6,6 +6,7 @@ import io.doudou.option.Setting;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +25,9 @@ final class SettingsView {
 
     private final Json first;
     private final Map<Value, List<String>> nodes = new LinkedHashMap<>();
+
+    /** For a live setting: since when each node has had its value. */
+    private final Map<String, String> since = new HashMap<>();
 
     private SettingsView(Json first) {
         this.first = first;
@@ -59,6 +63,9 @@ final class SettingsView {
     private void add(String node, Json setting) {
         var value = new Value(Untrusted.text(setting, "value"), Untrusted.name(setting, "origin"));
         nodes.computeIfAbsent(value, _ -> new ArrayList<>()).add(node);
+        if (setting.has("since")) {
+            since.put(node, Untrusted.name(setting, "since"));
+        }
     }
 
     private boolean isChosen() {
@@ -73,10 +80,18 @@ final class SettingsView {
                     Json.object()
                             .put("value", each.getKey().value())
                             .put("origin", each.getKey().origin())
-                            .put("nodes", Json.texts(each.getValue())));
+                            .put("nodes", Json.texts(each.getValue()))
+                            .putIfNotEmpty(
+                                    "since",
+                                    since.isEmpty()
+                                            ? List.of()
+                                            : each.getValue().stream()
+                                                    .map(it -> Json.of(since.getOrDefault(it, "")))
+                                                    .toList()));
         }
         return Untrusted.copy(first, "key", "rule", "fallback")
                 .put("chosen", isChosen())
+                .put("live", !since.isEmpty())
                 .put("differs", texts.size() > 1)
                 .put("secret", texts.contains(Setting.MASK))
                 .put("values", values);

@@ -4,12 +4,15 @@ import io.doudou.api.Internal;
 import io.doudou.call.CallScope;
 import io.doudou.codec.tree.Json;
 import io.doudou.http.Surface;
+import io.doudou.option.LiveSettings;
 import io.doudou.option.Option;
 import io.doudou.option.Setting;
 import io.doudou.option.Settings;
 
 import java.net.URI;
+import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -44,12 +47,21 @@ public final class ShownSettings {
 
     /** The settings of an application as JSON objects. */
     public static List<Json> json(Surface.Mounted application) {
+        var live = LiveSettings.of(application.settings());
+        var since = new HashMap<String, String>();
+        application.options().stream()
+                .filter(Option::isLive)
+                .forEach(
+                        it ->
+                                since.put(
+                                        it.key(),
+                                        live.since(it).truncatedTo(ChronoUnit.SECONDS).toString()));
         return of(application.settings(), application.options()).stream()
-                .map(ShownSettings::tree)
+                .<Json>map(it -> tree(it).putIfNotEmpty("since", since.getOrDefault(it.key(), "")))
                 .toList();
     }
 
-    private static Json tree(Setting setting) {
+    private static Json.Members tree(Setting setting) {
         return Json.object()
                 .put("key", setting.key())
                 .put("value", setting.value())

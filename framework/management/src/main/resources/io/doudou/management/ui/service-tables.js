@@ -1,5 +1,6 @@
 // The tables of a service's view. Each is left out if it has no rows.
 
+import { diagnosisButtons } from "./diagnosis.js";
 import { h } from "./dom.js";
 import { bytes, isoTime, number, percent, period, time } from "./format.js";
 import { kindIcon } from "./map-drawing.js";
@@ -37,6 +38,7 @@ export function nodes({ name, nodes = [] }) {
     { title: "Log level", type: "minor", cell: ({ logLevel }) => logLevel?.level },
     { title: "CPU", type: "number", cell: ({ cpu }) => cpu !== undefined && meter(cpu, percent(cpu)) },
     { title: "Heap", type: "number", cell: (node) => node.heapBytes && meter(node.heapBytes / node.heapMaxBytes, bytes(node.heapBytes)) },
+    { title: "Inspect", type: "tight", cell: ({ node, cpu }) => cpu !== undefined && diagnosisButtons(name, node) },
   ], nodes, ({ node }) => node));
 }
 

@@ -1,6 +1,7 @@
 // One service: its figures, methods, nodes, neighbours, jobs and queues.
 
 import { endpoint } from "./api.js";
+import { diagnosis } from "./diagnosis.js";
 import { h } from "./dom.js";
 import { charts, drawCharts, events, readHistory } from "./history.js";
 import { icon } from "./icons.js";
@@ -26,6 +27,7 @@ export function draw({ name, query }) {
     charts(vertex, readHistory(name)),
     h("div", { class: "pair", key: "changes" }, events(readHistory(name)), versions(service)),
     nodes(service),
+    diagnosis(name),
     methods(service),
     neighbours(service),
     jobs(service),

@@ -2,15 +2,15 @@
 
 import { endpoint } from "./api.js";
 import { h } from "./dom.js";
-import { count, matches } from "./format.js";
+import { count, isoTime, matches } from "./format.js";
 import { read } from "./live.js";
 import { logLevel } from "./log-level.js";
 import { choices, empty, heading, loaded, searchField, serviceMenu, status, tag } from "./parts.js";
 import { readSystem, services } from "./system.js";
 import { table } from "./table.js";
 
-const POLL_MILLIS = 30000;
-const SHOWN = [["", "All"], ["chosen", "Chosen"], ["differs", "Different"]];
+const POLL_MILLIS = 10000;
+const SHOWN = [["", "All"], ["chosen", "Chosen"], ["differs", "Different"], ["live", "Live"]];
 
 /** The most nodes that are named beside a value. */
 const NAMED_MAX = 3;
@@ -41,17 +41,18 @@ function list({ settings, nodes }, filter, only) {
   }
   const serving = new Map(nodes.map(({ node, services }) => [node, services.join(", ")]));
   return table([
-    { title: "Setting", type: "code key", cell: ({ key, differs }) => [key, " ", differs && status("differs", "warning")] },
+    { title: "Setting", type: "code key", cell: ({ key, differs, live }) => [key, " ", live && tag("live", "good"), " ", differs && status("differs", "warning")] },
     { title: "Value", cell: ({ values }) => values.map((each) => value(each, serving)) },
     { title: "Must be", type: "minor rule", cell: ({ rule }) => rule },
   ], found, ({ key }) => key, ({ chosen }) => chosen && "chosen");
 }
 
-function value({ value, origin, nodes }, serving) {
-  const names = nodes.map((node) => `${node} (${serving.get(node)})`);
-  const where = nodes.length > NAMED_MAX ? count(nodes.length, "node") : names.join(", ");
+function value({ value, origin, nodes, since = [] }, serving) {
+  const names = nodes.map((node, index) => `${node} (${serving.get(node)})${since[index] ? ` since ${isoTime(since[index])}` : ""}`);
+  const latest = since.toSorted().at(-1);
+  const where = nodes.length > NAMED_MAX ? count(nodes.length, "node") + (latest ? ` since ${isoTime(latest)}` : "") : names.join(", ");
   return h("p", { class: "value" },
     value ? h("code", null, value) : h("i", { class: "quiet" }, "empty"),
     origin !== "the default" && tag(origin, "accent"),
-    nodes.length < serving.size && h("span", { class: "quiet", title: names.join("\n") }, `on ${where}`));
+    (nodes.length < serving.size || latest) && h("span", { class: "quiet", title: names.join("\n") }, `on ${where}`));
 }

@@ -75,7 +75,7 @@ public final class StartScript {
         return write("bin/" + service.name() + ".cmd", text.replace("\n", "\r\n"), "rw-r--r--");
     }
 
-    /** The JVM would run the cached classes of a jar that was replaced. */
+    /** The JVM would run the cached classes of a jar that was replaced, and prints errors for an agent. */
     private String cacheCheck() {
         if (!Files.exists(service.cacheFile())) {
             return "";
@@ -85,6 +85,10 @@ public final class StartScript {
             echo "the jars in $here/lib have changed, so the start is slower, without its cache: pack the service again" >&2
             JAVA_OPTS="-XX:AOTMode=off $JAVA_OPTS"
         fi
+        case "$JAVA_OPTS $JAVA_TOOL_OPTIONS $JDK_JAVA_OPTIONS" in *-javaagent:*)
+            echo "the JVM cannot use its cache beside a Java agent, so the start is slower" >&2
+            JAVA_OPTS="-XX:AOTMode=off $JAVA_OPTS" ;;
+        esac
         """
                 .formatted(Cksum.ofJars(service.libraries()));
     }

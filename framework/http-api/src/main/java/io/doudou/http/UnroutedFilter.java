@@ -1,0 +1,14 @@
+package io.doudou.http;
+
+import io.doudou.api.Internal;
+
+/**
+ * Implemented by the {@code around} of a {@link Surface.Mount} that also wants the requests that
+ * match no route.
+ */
+@Internal
+public interface UnroutedFilter {
+
+    /** The filter for one such request, whose method is any text of its client. */
+    Filter ofUnrouted(String method);
+}
