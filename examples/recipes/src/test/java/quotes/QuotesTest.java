@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.app.Application;
+import io.doudou.app.TestSystem;
 import io.doudou.fault.Fault;
 import io.doudou.option.Settings;
 import io.doudou.testkit.Fake;
@@ -40,6 +41,19 @@ class QuotesTest {
             assertThat(quotes(app).getQuote("tea")).isEqualTo(107);
         }
         // endregion
+    }
+
+    @Test
+    void aLiveOptionChangesWhileTheServiceRuns() {
+        try (var system = TestSystem.of(LiveQuotes::open)) {
+            var quotes = QuoteServiceClient.of(system);
+            assertThat(quotes.getQuote("tea")).isEqualTo(90);
+
+            // region: live
+            system.set(LiveQuotes.DISCOUNT, false);
+            assertThat(quotes.getQuote("tea")).isEqualTo(100);
+            // endregion
+        }
     }
 
     @Test

@@ -15,3 +15,8 @@ for each in accounts catalog gateway orders payments shipping; do
 done
 echo "GDD_LOGIN_SIGNING_KEYS=$(openssl genpkey -algorithm RSA | grep -v -- - | tr -d '\n')" >>accounts/.env.prod
 echo GDD_GATEWAY_STATIC= >gateway/.env.prod
+kubectl apply -f "$(dirname "$0")/operator.yaml"
+kubectl wait --for condition=established --timeout 2m crd --all
+echo '{"apiVersion": "monitoring.coreos.com/v1", "kind": "Prometheus", "metadata": {"name": "main"},
+    "spec": {"podMonitorSelector": {"matchLabels": {"release": "stack"}}}}' | kubectl apply -f -
+doudou svc monitoring

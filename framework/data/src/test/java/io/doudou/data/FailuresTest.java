@@ -14,6 +14,7 @@ import io.doudou.option.Settings;
 import io.doudou.testkit.DatabaseServer;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.jooq.impl.DSL;
 import org.jooq.impl.SQLDataType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -215,6 +216,11 @@ class FailuresTest {
             var change = "insert into account select 1 from pg_terminate_backend(pg_backend_pid())";
             assertThatExceptionOfType(OutcomeUnknown.class).isThrownBy(() -> sql.execute(change));
             assertThat(sql.fetchValue("select count(*) from account")).isEqualTo(0L);
+
+            var query = sql.select(DSL.field("pg_terminate_backend(pg_backend_pid())"));
+            assertThatExceptionOfType(OutcomeUnknown.class)
+                    .isThrownBy(query::fetch)
+                    .matches(it -> it.fault().status() == 503);
         }
     }
 

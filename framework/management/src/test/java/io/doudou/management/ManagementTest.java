@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.app.Application;
+import io.doudou.call.login.ConsoleToken;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
@@ -64,6 +65,21 @@ class ManagementTest {
         assertThat(statusOfTraces(raised)).isEqualTo(403);
         assertThat(statusOfTraces(raised.with(ManagementOptions.TRUST_LOOPBACK, true)))
                 .isEqualTo(200);
+    }
+
+    @Test
+    void threadsAndProfilesNeedTheRightsOfTraces() throws Exception {
+        try (var shop = new Shop(Shop.managed().with(ProjectDefaults.SETTING, "0.3.0"))) {
+            assertThat(shop.get("/go-doudou/api/threads").statusCode()).isEqualTo(403);
+            assertThat(shop.get("/go-doudou/api/profile").statusCode()).isEqualTo(405);
+            assertThat(
+                            shop.get(
+                                            "/go-doudou/api/threads",
+                                            ConsoleToken.HEADER,
+                                            ConsoleToken.ofUser())
+                                    .body())
+                    .contains("\"stack\"");
+        }
     }
 
     private static int statusOfTraces(Settings settings) throws Exception {

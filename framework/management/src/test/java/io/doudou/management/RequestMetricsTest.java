@@ -45,6 +45,17 @@ class RequestMetricsTest {
         assertThat(metrics.statuses()).isEqualTo(Map.of(200, 1L, 404, 2L));
     }
 
+    @Test
+    void aRouteHasFewSeriesWhateverItsStatuses() throws Exception {
+        for (int status = 200; status < 600; status++) {
+            sendRequest(metrics.of("GET", "/relay"), status, Duration.ZERO);
+        }
+
+        assertThat(metrics.timingsByStatus()).hasSizeLessThan(20);
+        assertThat(metrics.timings().getFirst().count()).isEqualTo(400);
+        assertThat(metrics.statuses()).hasSize(400);
+    }
+
     private void sendRequest(Filter filter, int status, Duration took) throws Exception {
         var expected = Response.of(status, "text/plain", new byte[0]);
         var headers = expected.headers();

@@ -187,6 +187,19 @@ class RabbitmqOutageTest {
     }
 
     @Test
+    void aLateServerOnWhichNothingWasEverPublishedIsNoGap() throws Exception {
+        server.kill();
+        try (var broker = broker()) {
+            var subscription =
+                    broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("billing"));
+            server.begin();
+
+            eventually(subscription::hasPosition);
+            assertThat(broker.incidents().orElseThrow().gaps()).isEmpty();
+        }
+    }
+
+    @Test
     void noMessageIsLostAfterTheServerHasLostEverything() throws Exception {
         noneIsLostAfter(
                 () -> {

@@ -145,6 +145,7 @@ public final class Doudou implements Runnable {
                         .addSubcommand(new Deploy(context))
                         .addSubcommand(new Status(context))
                         .addSubcommand(new Logs(context))
+                        .addSubcommand(new Monitoring(context))
                         .addSubcommand(new Shutdown(context));
         var cluster =
                 new CommandLine(new Cluster())
@@ -175,6 +176,8 @@ public final class Doudou implements Runnable {
                 .addSubcommand(cluster)
                 .addSubcommand(events)
                 .addSubcommand(new Trace(context))
+                .addSubcommand(new Threads(context))
+                .addSubcommand(new Profile(context))
                 .addSubcommand(ddl)
                 .addSubcommand(new Db(context))
                 .addSubcommand(new Name(context))

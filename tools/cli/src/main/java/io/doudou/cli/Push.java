@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -116,7 +115,12 @@ final class Push implements Callable<Integer> {
         var home = service.project().home();
         var name = Manifests.serviceName(home);
         var plain =
-                new Manifests(home, name, context.environment(), () -> nonSecret(service))
+                new Manifests(
+                                home,
+                                name,
+                                context.environment(),
+                                () -> DeclaredOptions.nonSecret(classPath(service)))
+                        .withLive(() -> DeclaredOptions.live(classPath(service)))
                         .withDatabase(service.project().usesDatabase());
         var manifests = service.isGateway() ? plain.ofGateway() : plain;
         manifests.check().forEach(context.terminal()::warning);
@@ -143,9 +147,8 @@ final class Push implements Callable<Integer> {
         }
     }
 
-    private static Set<String> nonSecret(Service service) {
-        return DeclaredOptions.nonSecret(
-                Stream.concat(service.ownClasses().stream(), service.jars().stream()).toList());
+    private static List<Path> classPath(Service service) {
+        return Stream.concat(service.ownClasses().stream(), service.jars().stream()).toList();
     }
 
     private List<String> platforms() {

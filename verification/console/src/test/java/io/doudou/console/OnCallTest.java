@@ -168,6 +168,18 @@ class OnCallTest {
     }
 
     @Test
+    void whatAreItsThreadsDoing() throws Exception {
+        twoClicks(STOCK, ".button.wide");
+
+        browser.click("[aria-label=Nodes] [data-title=Inspect] button");
+        awaitText("#diagnosis", "Threads of .*threads.*virtual");
+        browser.screenshot(Path.of("target/screenshots/threads.png"));
+
+        browser.click("[aria-label=Nodes] [data-title=Inspect] button + button");
+        awaitText("#diagnosis", "Profile of .*running Java code.*Save profile.jfr");
+    }
+
+    @Test
     void whyA400() throws Exception {
         twoClicks(STOCK, ".refused " + linkTo(trace("/count?shelf=hunter2")));
 

@@ -16,10 +16,13 @@ import io.doudou.testkit.process.Processes;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,6 +55,7 @@ final class DeployedShop implements AutoCloseable {
     private final ServerProcess database = new ServerProcess("database");
     private final PodNetwork network = new PodNetwork();
     private final Map<String, Pod> pods = new TreeMap<>();
+    private final Map<Pod, ServerProcess> running = new LinkedHashMap<>();
 
     DeployedShop(InstalledRelease user, Path shop, Path folder)
             throws IOException, InterruptedException {
@@ -142,19 +146,76 @@ final class DeployedShop implements AutoCloseable {
         var order = new ArrayList<>(pods.values());
         Collections.shuffle(order, random);
         for (var pod : order) {
-            var names = pod.address() + " " + String.join(" ", pod.hostNames().toList()) + "\n";
-            Files.writeString(hosts(), names, StandardOpenOption.APPEND);
-            var program = network.start(pod.address(), command(pod));
-            program.await(() -> program.log().contains("listening on"));
-            eventually(TIMEOUT, () -> passes(pod.probe("startupProbe")));
+            launch(pod, Map.of());
         }
         for (var pod : order) {
-            eventually(
-                    TIMEOUT,
-                    () ->
-                            passes(pod.probe("readinessProbe"))
-                                    && passes(pod.probe("livenessProbe")));
+            awaitReady(pod);
         }
+    }
+
+    private void launch(Pod pod, Map<String, String> own) throws Exception {
+        var names = pod.address() + " " + String.join(" ", pod.hostNames().toList()) + "\n";
+        Files.writeString(hosts(), names, StandardOpenOption.APPEND);
+        var program = network.start(pod.address(), command(pod, own));
+        running.put(pod, program);
+        program.await(() -> program.log().contains("listening on"));
+        eventually(TIMEOUT, () -> passes(pod.probe("startupProbe")));
+    }
+
+    private void awaitReady(Pod pod) throws Exception {
+        eventually(
+                TIMEOUT,
+                () -> passes(pod.probe("readinessProbe")) && passes(pod.probe("livenessProbe")));
+    }
+
+    /**
+     * Starts one more pod of a service, with some variables of its own, and waits until it is
+     * ready.
+     */
+    Pod add(String service, Map<String, String> variables) throws Exception {
+        var pod = new Pod(pod(service).json(), pod(service).objects(), network.addPod());
+        var own = new HashMap<>(variables);
+        own.put("GDD_MEM_NAME", service + "-" + pod.address());
+        launch(pod, own);
+        awaitReady(pod);
+        return pod;
+    }
+
+    /** Stops a pod as a kubelet does. */
+    void stop(Pod pod) throws Exception {
+        var program = Objects.requireNonNull(running.get(pod));
+        program.signal("TERM");
+        program.awaitEnd();
+        running.remove(pod);
+    }
+
+    List<Pod> running() {
+        return List.copyOf(running.keySet());
+    }
+
+    /**
+     * Changes a live setting for the running and the later pods of a service, as a kubelet would.
+     */
+    void setLive(String service, String name, String value) throws IOException {
+        var live = Files.createDirectories(folder.resolve(service).resolve("live"));
+        Files.move(
+                Files.writeString(live.resolve(".new"), value),
+                live.resolve(name),
+                StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** Runs a statement as the administrator of the database. */
+    List<String> psql(String databaseName, String sql) throws IOException {
+        var psql = DatabaseServer.POSTGRES.require().toRealPath().resolveSibling("psql");
+        return List.of(
+                psql.toString(),
+                "-h",
+                PodNetwork.MACHINE,
+                "-U",
+                "postgres",
+                "-c",
+                sql,
+                databaseName);
     }
 
     private void startDatabase() throws IOException {
@@ -177,14 +238,16 @@ final class DeployedShop implements AutoCloseable {
     /**
      * Beside its pod's variables, a program has only those that stand for the image and for DNS.
      */
-    private List<String> command(Pod pod) throws IOException {
+    private List<String> command(Pod pod, Map<String, String> own) throws IOException {
         var name = pod.service();
-        var root = Files.createDirectory(folder.resolve(name));
+        var root = Files.createDirectories(folder.resolve(name));
         var command =
                 new ArrayList<>(List.of("env", "-i", "-C", root.toString(), "PATH=/usr/bin:/bin"));
         command.add("JAVA_HOME=" + System.getProperty("java.home"));
         command.add("JAVA_OPTS=-XX:TieredStopAtLevel=1 -Djdk.net.hosts.file=" + hosts());
-        pod.mount(root).forEach((key, value) -> command.add(key + "=" + value));
+        var variables = pod.mount(root);
+        variables.putAll(own);
+        variables.forEach((key, value) -> command.add(key + "=" + value));
         command.add(shop.resolve(name, "target", name, "bin", name).toString());
         return command;
     }

@@ -70,6 +70,26 @@ record Pod(JsonNode json, JsonNode objects, String address) {
         };
     }
 
+    /** The value of a key in a Secret, as a PodMonitor names it. */
+    String secret(JsonNode reference) {
+        return Objects.requireNonNull(
+                data("Secret", reference.at("/name")).get(reference.at("/key").asText()),
+                reference::toString);
+    }
+
+    /**
+     * The endpoint of the PodMonitor that selects it, and that the cluster's Prometheus selects.
+     */
+    JsonNode scrapedEndpoint() {
+        return objects.valueStream()
+                .filter(it -> it.at("/kind").asText().equals("PodMonitor"))
+                .filter(it -> it.at("/metadata/labels/release").asText().equals("stack"))
+                .filter(it -> it.at("/spec/selector/matchLabels/app").asText().equals(service()))
+                .findFirst()
+                .orElseThrow()
+                .at("/spec/podMetricsEndpoints/0");
+    }
+
     private Map<String, String> data(String kind, JsonNode name) {
         var values = new TreeMap<String, String>();
         for (var object : objects) {
@@ -85,20 +105,26 @@ record Pod(JsonNode json, JsonNode objects, String address) {
     }
 
     /**
-     * Writes the Secrets that it mounts below a folder, and returns its variables with those paths.
+     * Writes the Secrets and ConfigMaps that it mounts below a folder, and returns its variables
+     * with those paths.
      */
     Map<String, String> mount(Path root) throws IOException {
         var variables = variables();
         for (var volume : json.at("/spec/volumes")) {
             for (var mount : container().at("/volumeMounts")) {
-                if (volume.has("secret") && mount.at("/name").equals(volume.at("/name"))) {
-                    var path = mount.at("/mountPath").asText() + "/";
+                if (!volume.has("emptyDir") && mount.at("/name").equals(volume.at("/name"))) {
+                    var path = mount.at("/mountPath").asText();
                     var folder = Files.createDirectories(Path.of(root + path));
-                    for (var file : data("Secret", volume.at("/secret/secretName")).entrySet()) {
+                    var files =
+                            volume.has("secret")
+                                    ? data("Secret", volume.at("/secret/secretName"))
+                                    : data("ConfigMap", volume.at("/configMap/name"));
+                    for (var file : files.entrySet()) {
                         Files.writeString(folder.resolve(file.getKey()), file.getValue());
                     }
                     variables.replaceAll(
-                            (_, value) -> value.startsWith(path) ? root + value : value);
+                            (_, value) ->
+                                    (value + "/").startsWith(path + "/") ? root + value : value);
                 }
             }
         }

@@ -30,7 +30,7 @@ import java.util.stream.Stream;
  * scenario}, and each new feature adds to it. {@code -Dseed} repeats an order of starts.
  */
 @Tag("system")
-@Timeout(value = 15, unit = TimeUnit.MINUTES)
+@Timeout(value = 25, unit = TimeUnit.MINUTES)
 class ShopScenarioTest {
 
     static final Path SOURCES = Path.of("src/test/resources/scenario").toAbsolutePath();
@@ -115,7 +115,10 @@ class ShopScenarioTest {
                 var before = cluster.kubectl("get", "pod,secret", "-o", versions);
                 production.rollOut(cluster, "orders");
                 assertThat(cluster.kubectl("get", "pod,secret", "-o", versions)).isEqualTo(before);
-                production.readPods(cluster.kubectl("get", "pod,svc,cm,secret", "-o", "json"));
+                changeALiveSetting(production, cluster);
+                assertThat(cluster.kubectl("get", "pod,secret", "-o", versions)).isEqualTo(before);
+                production.readPods(
+                        cluster.kubectl("get", "pod,svc,cm,secret,podmonitor", "-o", "json"));
             }
             production.start(new Random(SEED));
 
@@ -133,7 +136,23 @@ class ShopScenarioTest {
             assertOneConsole(production);
             assertThat(production.pod("orders").variables().get("OTEL_RESOURCE_ATTRIBUTES"))
                     .contains("service.name=orders", "service.instance.id=orders-0");
+            new Incidents(
+                            production,
+                            shop.resolve("monitoring"),
+                            Files.createDirectory(folder.resolve("prometheus")))
+                    .stage();
         }
+    }
+
+    private static void changeALiveSetting(DeployedShop production, ControlPlane cluster)
+            throws Exception {
+        var file = shop.resolve("orders/orders_statefulset.yaml");
+        Files.writeString(
+                file,
+                Files.readString(file).replace("# GDD_RATE_CALLER:", "GDD_RATE_CALLER: 999/s"));
+        production.rollOut(cluster, "orders");
+        assertThat(cluster.kubectl("get", "cm", "orders-live", "-o", "jsonpath={.data.*}"))
+                .isEqualTo("999/s");
     }
 
     /** The password of one service opens the console of another, which shows a third. */
@@ -143,6 +162,14 @@ class ShopScenarioTest {
         var page =
                 production.curl("-u", login, console + "/go-doudou/api/settings?service=shipping");
         assertThat(page.output()).contains("PACKING_DELAY");
+        assertThat(
+                        production
+                                .curl(
+                                        "-u",
+                                        login,
+                                        console + "/go-doudou/api/settings?service=orders")
+                                .output())
+                .contains("999/s");
     }
 
     /** The command that plays the scenario through a gateway. */

@@ -19,7 +19,7 @@ record OptionGroup(String title, Pattern keys) {
                             "GDD_(PORT|HOST|SERVICE_NAME|REGISTRY|MODE|MEM_SEED|BROKER|DB_URL|LOG_LEVEL|MANAGE_ENABLE)"),
                     group(
                             "Start and stop",
-                            "GDD_(ENV|DEFAULTS|BANNER.*|GRACE_TIMEOUT|STOP_DELAY|WARM_UP)"),
+                            "GDD_(ENV|DEFAULTS|BANNER.*|GRACE_TIMEOUT|STOP_DELAY|WARM_UP|LIVE_SETTINGS|CANARY)"),
                     group(
                             "Addresses, protocols and TLS",
                             "GDD_(ROUTE_ROOT_PATH|PROTOCOLS|GRPC_.*|MCP_.*|WEBSOCKET_.*|HTTP_(ADVERTISE|TLS_.*|TRUSTED_PROXIES))"

@@ -161,7 +161,9 @@ record ProjectModule(
                                     "process"),
                     // Only a name under which programs require app and http-api.
                     alone("http").owning(),
-                    onCore("management").on("http-api").with("io.prometheus"),
+                    onCore("management")
+                            .on("http-api")
+                            .with("io.prometheus", "com.sun.management", "jdk.jfr"),
                     onCore("security")
                             .on("app", "http-api", "http-syntax")
                             .with("com.nimbusds", "org.bouncycastle.crypto"),

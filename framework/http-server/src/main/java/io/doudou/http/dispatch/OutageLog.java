@@ -87,6 +87,10 @@ public final class OutageLog {
         int next = count.requests() > 0 && quiet < QUIET_COUNTS ? 0 : quiet + 1;
         if (next >= QUIET_COUNTS) {
             outages.remove(code);
+            log.log(
+                    Level.INFO,
+                    "no request has failed with 503 %s for %s s"
+                            .formatted(code, COUNT_INTERVAL.toSeconds() * QUIET_COUNTS));
         }
         return next;
     }

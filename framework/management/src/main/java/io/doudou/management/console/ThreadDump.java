@@ -23,7 +23,7 @@ final class ThreadDump {
 
     private static final Pattern HEAD =
             Pattern.compile("#\\d+ \"(.*)\"( virtual)?(?: ([A-Z_]+))?(?: \\S+)?");
-    private static final int GROUPS_MAX = 500;
+    private static final int GROUPS_MAX = 200;
     private static final int FRAMES_MAX = 100;
     private static final int NAMES_MAX = 3;
 

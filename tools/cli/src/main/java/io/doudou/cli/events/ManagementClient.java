@@ -207,8 +207,8 @@ public final class ManagementClient {
     }
 
     private static String subject(String path) {
-        if (path.equals("/api/contracts")) {
-            return "contracts";
+        if (path.matches("/api/(contracts|threads|profile)")) {
+            return path.substring("/api/".length());
         }
         return isOfConsole(path) ? "traces" : "queues";
     }

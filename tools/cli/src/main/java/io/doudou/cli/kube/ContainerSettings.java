@@ -6,8 +6,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The values that the service's container gets from a manifest. Its arguments win over {@code env},
- * and that over {@code envFrom}; within each, the last entry wins.
+ * The values that the service's container gets from a manifest. Live settings win over its
+ * arguments, those over {@code env}, and that over {@code envFrom}; within each, the last entry
+ * wins.
  */
 final class ContainerSettings {
 
@@ -49,12 +50,35 @@ final class ContainerSettings {
 
     /** Empty if the container does not get the setting at all. */
     Optional<Value> get(String name) {
-        return argument(name).or(() -> variable(name)).or(() -> imported(name));
+        return live(name)
+                .or(() -> argument(name))
+                .or(() -> variable(name))
+                .or(() -> imported(name));
     }
 
     /** The value if it is known; otherwise the empty string. */
     String text(String name) {
         return get(name).orElse(null) instanceof Text(var text) ? text : "";
+    }
+
+    /**
+     * From the ConfigMap that has the label of live settings, if the container reads such settings.
+     */
+    private Optional<Value> live(String name) {
+        if (name.equals(PodSettings.LIVE_SETTINGS) || get(PodSettings.LIVE_SETTINGS).isEmpty()) {
+            return Optional.empty();
+        }
+        return tree.objects("ConfigMap").stream()
+                .filter(
+                        it ->
+                                it.at("metadata", "labels")
+                                        .at(SettingsStamp.LIVE_LABEL)
+                                        .text()
+                                        .equals("true"))
+                .map(it -> it.at("data"))
+                .filter(data -> data.has(name))
+                .findFirst()
+                .map(data -> new Text(data.at(name).text()));
     }
 
     private Optional<Value> argument(String name) {

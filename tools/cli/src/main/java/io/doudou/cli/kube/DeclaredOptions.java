@@ -31,6 +31,8 @@ public final class DeclaredOptions {
     private final Set<String> plain = new HashSet<>();
     private final Set<String> secret = new HashSet<>();
 
+    private final Set<String> live = new HashSet<>();
+
     private record Constant(String type, String name) {}
 
     private DeclaredOptions() {}
@@ -41,12 +43,7 @@ public final class DeclaredOptions {
      * @param classPath jars and folders of classes
      */
     public static Set<String> nonSecret(List<Path> classPath) {
-        var options = new DeclaredOptions();
-        try {
-            options.read(classPath.stream().filter(Files::exists).toList());
-        } catch (IOException broken) {
-            throw new Failure("cannot read the options of the service: " + broken, broken);
-        }
+        var options = of(classPath);
         options.plain.removeAll(options.secret);
         // The path of a file with a secret or a user's name is no secret.
         var inFiles =
@@ -58,6 +55,23 @@ public final class DeclaredOptions {
                         .filter(it -> !options.secret.contains(it))
                         .toList());
         return Set.copyOf(options.plain);
+    }
+
+    /** The keys of the live options that are not secret. */
+    public static Set<String> live(List<Path> classPath) {
+        var options = of(classPath);
+        options.live.removeAll(options.secret);
+        return Set.copyOf(options.live);
+    }
+
+    private static DeclaredOptions of(List<Path> classPath) {
+        var options = new DeclaredOptions();
+        try {
+            options.read(classPath.stream().filter(Files::exists).toList());
+        } catch (IOException broken) {
+            throw new Failure("cannot read the options of the service: " + broken, broken);
+        }
+        return options;
     }
 
     private void read(List<Path> classPath) throws IOException {
@@ -108,6 +122,10 @@ public final class DeclaredOptions {
                 var keys = Boolean.TRUE.equals(call(option, "isSecret")) ? secret : plain;
                 keys.add(call(option, "key").toString());
                 ((List<?>) call(option, "otherKeys")).forEach(key -> keys.add(key.toString()));
+                // Last, because releases before 0.5.0 lack the method.
+                if (Boolean.TRUE.equals(call(option, "isLive"))) {
+                    live.add(call(option, "key").toString());
+                }
             }
         } catch (ReflectiveOperationException | LinkageError _) {
             // The option stays unknown, so its value is treated as a secret.

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /** Deploys, rolls back and removes the service of one manifest in one Kubernetes namespace. */
 public final class DeployedService {
@@ -125,9 +126,11 @@ public final class DeployedService {
                                                                         request.environment()),
                                                                 it.keys(),
                                                                 namespace)));
+        var scraping = new Scraping(file, service, kubectl, terminal).objects();
         var plan =
                 plan(
-                        objects.orElse(file.objects()),
+                        Stream.concat(objects.orElse(file.objects()).stream(), scraping.stream())
+                                .toList(),
                         request.keepsEdits() ? KeptEdits.ALL : KeptEdits.NONE);
         if (!request.takesOver()) {
             plan.requireOwn();

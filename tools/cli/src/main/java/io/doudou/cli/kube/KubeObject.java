@@ -80,8 +80,10 @@ record KubeObject(Json json) {
     }
 
     boolean isDisposable() {
+        var version = json.at("apiVersion").text();
         return DISPOSABLE.contains(kind())
-                && json.at("apiVersion").text().matches(BUILT_IN_VERSION);
+                ? version.matches(BUILT_IN_VERSION)
+                : is(Scraping.KIND) && version.equals(Scraping.VERSION);
     }
 
     boolean isBeingDeleted() {

@@ -32,6 +32,7 @@ final class ManifestText {
     private final PodSettings settings;
     private final String service;
     private final boolean isGateway;
+    private final boolean hasLive;
     private final Map<String, String> values = new HashMap<>();
 
     /** The entries of the ConfigMap that come from the settings. */
@@ -42,12 +43,15 @@ final class ManifestText {
 
     /**
      * @param declared the options that the program declares as not secret
+     * @param liveNames those that can change while it runs; none if its release has no live
+     *     settings
      */
     ManifestText(
             String service,
             String image,
             PodSettings settings,
             Set<String> declared,
+            Set<String> liveNames,
             boolean isGateway,
             boolean hasDatabase) {
         this.isGateway = isGateway;
@@ -61,6 +65,7 @@ final class ManifestText {
         protectManagement();
         secrets.removeIf(name -> nonSecret.containsKey(name + PodSettings.FILE));
         nonSecret.keySet().removeIf(name -> name.endsWith("_USER") && settings.isFromFile(name));
+        this.hasLive = !liveNames.isEmpty();
         values.put("secret-optional", String.valueOf(secrets.isEmpty()));
         values.put("service", service);
         values.put("image", image);
@@ -74,6 +79,10 @@ final class ManifestText {
         values.put("scheme", hasTls ? "\n          scheme: HTTPS" : "");
         values.put("tls-mount", hasTls ? "\n" + indented(8, render("tls-mount.yaml")) : "");
         values.put("tls-volume", hasTls ? "\n" + indented(4, render("tls-volume.yaml")) : "");
+        values.put("live-values", takeLive(liveNames));
+        values.put("live", hasLive ? "\n---\n" + render("live.yaml") : "");
+        values.put("live-mount", hasLive ? "\n" + indented(8, render("live-mount.yaml")) : "");
+        values.put("live-volume", hasLive ? "\n" + indented(4, render("live-volume.yaml")) : "");
         values.put("replicas", isGateway ? "2" : "1");
         values.put("budget", render("budget.yaml"));
     }
@@ -89,6 +98,20 @@ final class ManifestText {
                                 secrets.add(name);
                             }
                         });
+    }
+
+    /** Moves the live options out of the ConfigMap whose changes replace the pods. */
+    private String takeLive(Set<String> names) {
+        var lines = new StringBuilder();
+        for (var name : new TreeSet<>(names)) {
+            var value = nonSecret.remove(name);
+            if (value != null) {
+                add(lines, name, value);
+            } else if (!name.startsWith("GDD_GATEWAY_") || isGateway) {
+                comment(lines, name + ":");
+            }
+        }
+        return "data:\n" + indented(2, lines.toString().stripTrailing());
     }
 
     private void protectManagement() {
@@ -183,6 +206,9 @@ final class ManifestText {
                 "How long a stopping node keeps serving, until it is out of load balancing.");
         add(lines, "GDD_STOP_DELAY", seconds(PodSettings.STOP_DELAY));
         add(lines, "GDD_GRACE_TIMEOUT", seconds(settings.grace()));
+        if (hasLive) {
+            add(lines, PodSettings.LIVE_SETTINGS, "/live");
+        }
         if (isCluster) {
             add(lines, "GDD_MODE", "micro");
             add(lines, "GDD_MEM_PORT", String.valueOf(GOSSIP_PORT));

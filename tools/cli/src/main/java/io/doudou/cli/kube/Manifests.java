@@ -46,6 +46,7 @@ public final class Manifests {
     private final String service;
     private final PodSettings settings;
     private final Supplier<Set<String>> declared;
+    private final Supplier<Set<String>> live;
     private final boolean isGateway;
     private final boolean hasDatabase;
 
@@ -60,7 +61,14 @@ public final class Manifests {
             String service,
             Map<String, String> environment,
             Supplier<Set<String>> declared) {
-        this(project, service, PodSettings.ofProfile(project, environment), declared, false, false);
+        this(
+                project,
+                service,
+                PodSettings.ofProfile(project, environment),
+                declared,
+                Set::of,
+                false,
+                false);
     }
 
     private Manifests(
@@ -68,24 +76,35 @@ public final class Manifests {
             String service,
             PodSettings settings,
             Supplier<Set<String>> declared,
+            Supplier<Set<String>> live,
             boolean isGateway,
             boolean hasDatabase) {
         this.project = project;
         this.service = service;
         this.settings = settings;
         this.declared = declared;
+        this.live = live;
         this.isGateway = isGateway;
         this.hasDatabase = hasDatabase;
     }
 
     /** The same manifests for a program that is a gateway. */
     public Manifests ofGateway() {
-        return new Manifests(project, service, settings, declared, true, hasDatabase);
+        return new Manifests(project, service, settings, declared, live, true, hasDatabase);
     }
 
     /** The same manifests for a program that has a database, or has none. */
     public Manifests withDatabase(boolean has) {
-        return new Manifests(project, service, settings, declared, isGateway, has);
+        return new Manifests(project, service, settings, declared, live, isGateway, has);
+    }
+
+    /**
+     * The same manifests with a ConfigMap for live settings.
+     *
+     * @param names the result of {@link DeclaredOptions#live}; asked only for new files
+     */
+    public Manifests withLive(Supplier<Set<String>> names) {
+        return new Manifests(project, service, settings, declared, names, isGateway, hasDatabase);
     }
 
     /** The folder with the static files of a gateway, if the profile names one. */
@@ -161,7 +180,9 @@ public final class Manifests {
 
     private Protections protectionsOfNewFile() {
         // The check does not depend on whether a value is in the ConfigMap or in the Secret.
-        var text = new ManifestText(service, service, settings, Set.of(), isGateway, hasDatabase);
+        var text =
+                new ManifestText(
+                        service, service, settings, Set.of(), Set.of(), isGateway, hasDatabase);
         var manifest = settings.isGossip() ? text.statefulSet() : text.deployment();
         var file = deployment(project, service);
         return new Protections(
@@ -193,7 +214,14 @@ public final class Manifests {
             return existing.stream().map(file -> update(file, service, image)).toList();
         }
         var text =
-                new ManifestText(service, image, settings, declared.get(), isGateway, hasDatabase);
+                new ManifestText(
+                        service,
+                        image,
+                        settings,
+                        declared.get(),
+                        live.get(),
+                        isGateway,
+                        hasDatabase);
         return List.of(
                 create(deployment(project, service), text.deployment()),
                 create(statefulSet(project, service), text.statefulSet()));

@@ -34,6 +34,7 @@ final class PodSettings {
     static final String GOSSIP_KEY = "GDD_MEM_KEY";
     static final String MANAGE_PASS = "GDD_MANAGE_PASS";
     static final String MANAGE_ROLE = "GDD_MANAGE_ROLE";
+    static final String LIVE_SETTINGS = "GDD_LIVE_SETTINGS";
 
     /** The suffix of a setting that names the file with a secret. */
     static final String FILE = "_FILE";
@@ -72,6 +73,7 @@ final class PodSettings {
                     "GDD_HTTP_ADVERTISE",
                     "GDD_HTTP_TLS_CERTIFICATE",
                     "GDD_HTTP_TLS_KEY",
+                    LIVE_SETTINGS,
                     "GDD_LOG_PATH",
                     "GDD_MANAGE_ENABLE",
                     "GDD_MANAGE_PORT",

@@ -20,6 +20,9 @@ final class SettingsStamp {
         "spec", "template", "metadata", "annotations", "doudou.io/settings"
     };
 
+    /** Marks a ConfigMap whose changes the pods follow while they run. */
+    static final String LIVE_LABEL = "doudou.io/live";
+
     private SettingsStamp() {}
 
     /** The ConfigMaps and Secrets that the pods of these objects get as variables or files. */
@@ -60,6 +63,7 @@ final class SettingsStamp {
         return Json.of(
                 sources(List.of(workload)).stream()
                         .flatMap(source -> source.findIn(live).stream())
+                        .filter(source -> !isLive(source))
                         .map(SettingsStamp::version)
                         .collect(Collectors.joining(",")));
     }
@@ -70,7 +74,12 @@ final class SettingsStamp {
 
     /** Whether a workload was deployed with the present version of a ConfigMap or Secret. */
     static boolean isCurrent(KubeObject workload, KubeObject source) {
-        return List.of(of(workload).split(",")).contains(version(source));
+        return isLive(source) || List.of(of(workload).split(",")).contains(version(source));
+    }
+
+    private static boolean isLive(KubeObject source) {
+        return source.is("ConfigMap")
+                && source.json().at("metadata", "labels", LIVE_LABEL).text().equals("true");
     }
 
     private static String version(KubeObject source) {

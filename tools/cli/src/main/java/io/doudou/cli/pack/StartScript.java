@@ -75,7 +75,10 @@ public final class StartScript {
         return write("bin/" + service.name() + ".cmd", text.replace("\n", "\r\n"), "rw-r--r--");
     }
 
-    /** The JVM would run the cached classes of a jar that was replaced, and prints errors for an agent. */
+    /**
+     * The JVM would run the cached classes of a jar that was replaced, and prints errors for an
+     * agent.
+     */
     private String cacheCheck() {
         if (!Files.exists(service.cacheFile())) {
             return "";

@@ -1,6 +1,9 @@
 metadata:
   labels:
     app: ${service}
+  annotations:
+    # Where the Prometheus Operator runs, "doudou svc deploy" adds a PodMonitor.
+    doudou.io/scrape: "true"
 spec:
   # GDD_STOP_DELAY + GDD_GRACE_TIMEOUT + 5 s, and some more.
   terminationGracePeriodSeconds: ${grace}
@@ -75,9 +78,9 @@ spec:
             - ALL
       volumeMounts:
         - name: tmp
-          mountPath: /tmp${tls-mount}
+          mountPath: /tmp${live-mount}${tls-mount}
   volumes:
     # For files of the JVM and uploads. A pod that exceeds the limit is replaced.
     - name: tmp
       emptyDir:
-        sizeLimit: 1Gi${tls-volume}
+        sizeLimit: 1Gi${live-volume}${tls-volume}

@@ -5,4 +5,4 @@ metadata:
   labels:
     app: ${service}
 data:
-${values}
+${values}${live}

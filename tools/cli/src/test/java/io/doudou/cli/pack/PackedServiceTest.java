@@ -93,6 +93,18 @@ class PackedServiceTest {
     }
 
     @Test
+    void theCacheIsNotUsedBesideAnAgent() throws Exception {
+        Files.createDirectories(service.cache());
+        Files.createFile(service.cacheFile());
+        Files.writeString(Files.createDirectories(service.libraries()).resolve("a.jar"), "a");
+        var script = new StartScript(service).write().toString();
+
+        assertThat(run("env", "JAVA_TOOL_OPTIONS=-javaagent:otel.jar", script))
+                .contains("-XX:AOTMode=off")
+                .anyMatch(line -> line.contains("beside a Java agent"));
+    }
+
+    @Test
     void aMachineWithAnOlderJavaIsToldSo() throws Exception {
         var home = folder.resolve("jdk");
         Files.move(service.runtime(), home);

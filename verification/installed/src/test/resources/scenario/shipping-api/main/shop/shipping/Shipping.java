@@ -2,6 +2,7 @@ package shop.shipping;
 
 import io.doudou.service.Authenticated;
 import io.doudou.service.Get;
+import io.doudou.service.Post;
 import io.doudou.service.Public;
 import io.doudou.service.Service;
 import io.doudou.stream.Source;
@@ -23,4 +24,19 @@ public interface Shipping {
     @PermitAll
     @Get("/neighbours-of-shipping")
     List<String> listNeighboursOfShipping();
+
+    /** Fails in version 2.0. */
+    @PermitAll
+    @Get("/label")
+    String getLabel();
+
+    /** Publishes an event whose receiver waits while the trouble lasts. */
+    @PermitAll
+    @Post("/jam")
+    void jam();
+
+    /** Computes while the trouble lasts. */
+    @PermitAll
+    @Post("/spin")
+    void spin();
 }

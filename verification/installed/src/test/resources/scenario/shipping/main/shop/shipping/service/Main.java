@@ -21,7 +21,7 @@ public final class Main {
     static final Option<Duration> DELAY = Option.duration("PACKING_DELAY", Duration.ofDays(3));
 
     static void main(String[] args) {
-        open(Application.from(args, DELAY)).run();
+        open(Application.from(args, DELAY, Troubles.LASTING)).run();
     }
 
     public static Application open(Application app) {
@@ -33,7 +33,10 @@ public final class Main {
                     next.run();
                 });
         var neighbours = new CopyOnWriteArrayList<String>();
-        var warehouse = new Warehouse(ParcelRowDao.of(database), PackingClient.of(app), neighbours);
+        var troubles = new Troubles(app.settings(), OpeningsTopics.publisher(outbox));
+        var warehouse =
+                new Warehouse(
+                        ParcelRowDao.of(database), PackingClient.of(app), neighbours, troubles);
         var later = PackingTasksTopics.publisher(outbox.after(app.settings().get(DELAY)));
         app.subscribe(
                 PaymentEventsTopics.onDecided(it -> later.pack(new Task(it.orderId())))
@@ -42,6 +45,7 @@ public final class Main {
         app.use(Inbox.of(database));
         app.subscribe(
                 OpeningsTopics.onOpened(it -> neighbours.add(it.service())).queue("shipping"));
+        app.subscribe(OpeningsTopics.onOpened(troubles::awaitEndOfJam).queue("printer"));
         OpeningsTopics.publisher(outbox).opened(new Opening("shipping"));
         app.filter((request, next) -> next.handle(request).with("Client", request.remoteAddress()));
         return app.serve(ShippingRoutes.of(warehouse));

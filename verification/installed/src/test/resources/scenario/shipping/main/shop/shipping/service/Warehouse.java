@@ -9,7 +9,7 @@ import shop.shipping.Shipping;
 
 import java.util.List;
 
-record Warehouse(ParcelRowDao parcels, Packing orders, List<String> neighbours)
+record Warehouse(ParcelRowDao parcels, Packing orders, List<String> neighbours, Troubles troubles)
         implements Shipping, PackingTasks {
 
     @Override
@@ -33,5 +33,20 @@ record Warehouse(ParcelRowDao parcels, Packing orders, List<String> neighbours)
     @Override
     public List<String> listNeighboursOfShipping() {
         return neighbours;
+    }
+
+    @Override
+    public String getLabel() {
+        return troubles.label();
+    }
+
+    @Override
+    public void jam() {
+        troubles.jam();
+    }
+
+    @Override
+    public void spin() {
+        troubles.spin();
     }
 }

@@ -1,0 +1,3 @@
+- name: live
+  mountPath: /live
+  readOnly: true

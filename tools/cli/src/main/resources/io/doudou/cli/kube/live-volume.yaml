@@ -1,0 +1,3 @@
+- name: live
+  configMap:
+    name: ${service}-live
