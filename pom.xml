@@ -101,6 +101,7 @@
 
     <amqp-client.version>5.39.0</amqp-client.version>
     <brotli4j.version>1.24.0</brotli4j.version>
+    <jedis.version>8.0.2</jedis.version>
     <paho.version>1.2.5</paho.version>
     <curator.version>5.9.0</curator.version>
     <bson.version>5.15.0</bson.version>
@@ -527,6 +528,11 @@
         <groupId>com.rabbitmq</groupId>
         <artifactId>amqp-client</artifactId>
         <version>${amqp-client.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>redis.clients</groupId>
+        <artifactId>jedis</artifactId>
+        <version>${jedis.version}</version>
       </dependency>
       <dependency>
         <groupId>org.eclipse.paho</groupId>

@@ -24,6 +24,12 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- Only for Redis Cluster. -->
+    <dependency>
+      <groupId>redis.clients</groupId>
+      <artifactId>jedis</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>io.doudou</groupId>
       <artifactId>doudou-testkit</artifactId>

@@ -130,7 +130,6 @@
     <dependency>
       <groupId>redis.clients</groupId>
       <artifactId>jedis</artifactId>
-      <version>8.0.2</version>
     </dependency>
     <dependency>
       <groupId>jakarta.validation</groupId>

@@ -15,6 +15,7 @@ import io.doudou.time.Ticker;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,7 +48,7 @@ final class AbandonedQueues {
     private volatile List<AbandonedQueue> reported = List.of();
 
     // Confined to the worker.
-    private String cursor = "0";
+    private Map<Redis, String> cursors = Map.of();
     private Map<String, AbandonedQueue> lastFound = Map.of();
     private boolean hasWarnedOfScan;
 
@@ -98,21 +99,31 @@ final class AbandonedQueues {
     }
 
     private void findTopics() {
+        var next = new HashMap<Redis, String>();
+        for (var primary : redis.primaries()) {
+            next.put(primary, findTopics(primary, cursors.getOrDefault(primary, "0")));
+        }
+        cursors = next;
+    }
+
+    /** Returns the cursor for the next round. */
+    private String findTopics(Redis primary, String cursor) {
         var scan = Command.of("SCAN", cursor, "MATCH", TopicStream.STREAM + "*", "COUNT");
         try {
-            var page = redis.execute(scan.add(KEYS_PER_ROUND)).list();
-            cursor = page.getFirst().text();
+            var page = primary.execute(scan.add(KEYS_PER_ROUND)).list();
             for (var key : page.getLast().list()) {
                 if (topics.size() < TOPICS_MAX) {
                     topics.add(key.text().substring(TopicStream.STREAM.length()));
                 }
             }
+            return page.getFirst().text();
         } catch (Refusal refusal) {
             LOG.log(
                     hasWarnedOfScan ? Level.DEBUG : Level.INFO,
                     "queues without members are only noticed in the topics of this process: {0}",
                     refusal.getMessage());
             hasWarnedOfScan = true;
+            return cursor;
         }
     }
 

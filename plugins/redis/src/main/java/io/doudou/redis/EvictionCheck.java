@@ -51,20 +51,25 @@ final class EvictionCheck {
 
     private void round() throws InterruptedException {
         try {
-            report(redis.executeUnchecked(Command.of("INFO", "memory")));
+            if (redis.primaries().stream().allMatch(this::isSafe)) {
+                lastWarning = "";
+                worker.recovered();
+            }
         } catch (ServiceException | Refusal unreachable) {
             // Publishers and subscriptions report the outage.
         }
         ticker.sleep(pause);
     }
 
-    private void report(Reply memory) {
-        var server = "redis at " + redis.server().name();
+    /** Reports a primary that is not. */
+    private boolean isSafe(Redis primary) {
+        var memory = primary.executeUnchecked(Command.of("INFO", "memory"));
+        var server = "redis at " + primary.server().name();
         if (memory instanceof Reply.Failure refused) {
             warnOnce(
                     "%s does not tell whether it evicts topics (%s): allow INFO, or make sure that its maxmemory-policy is noeviction"
                             .formatted(server, refused.text()));
-            return;
+            return false;
         }
         var policy = EVICTING.matcher(memory.text());
         if (policy.find() && memory.text().lines().noneMatch("maxmemory:0"::equals)) {
@@ -73,10 +78,9 @@ final class EvictionCheck {
                             .formatted(server, policy.group(1));
             warnOnce(problem);
             worker.hindered(problem);
-        } else {
-            lastWarning = "";
-            worker.recovered();
+            return false;
         }
+        return true;
     }
 
     private void warnOnce(String warning) {

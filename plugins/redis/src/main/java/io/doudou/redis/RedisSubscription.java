@@ -215,21 +215,21 @@ final class RedisSubscription implements Subscription {
     /** Where the command CLIENT is blocked, the read ends after {@link #BLOCK_TIMEOUT}. */
     private void wake() {
         var connection = open;
-        if (connectionId == NO_ID) {
+        if (connection == null || connectionId == NO_ID) {
             return;
         }
         try {
-            broker.redis().executeUnchecked(Command.of("CLIENT", "UNBLOCK").add(connectionId));
+            broker.redis()
+                    .serverOf(connection)
+                    .executeUnchecked(Command.of("CLIENT", "UNBLOCK").add(connectionId));
         } catch (ServiceException | Refusal failure) {
-            if (connection != null) {
-                connection.close();
-            }
+            connection.close();
         }
     }
 
     /** Receives messages on one connection, until that breaks or the subscription ends. */
     private void work() throws InterruptedException {
-        try (var connection = broker.redis().open()) {
+        try (var connection = broker.redis().open(stream.stream())) {
             open = connection;
             serve(connection);
         } catch (Refusal | ServiceException | IOException failure) {

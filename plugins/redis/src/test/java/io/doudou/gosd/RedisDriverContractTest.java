@@ -7,6 +7,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInfo;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +21,8 @@ class RedisDriverContractTest extends DriverContract {
     @AutoClose private RedisServer server;
 
     @BeforeEach
-    void startServer() {
-        server = RedisServer.start();
+    void startServer(TestInfo test) {
+        server = RedisServer.startFor(test);
     }
 
     @AfterEach

@@ -355,7 +355,7 @@ class BrokerOutageTest {
         }
 
         void take() throws Exception {
-            try (var connection = server.client().open()) {
+            try (var connection = server.client().open("gosd")) {
                 stream.read(connection, member, 100, Duration.ZERO);
             }
         }

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
 import java.nio.file.Files;
@@ -57,8 +58,8 @@ class RedisBrokerContractTest extends BrokerContract
     @AutoClose private static RedisServer server;
 
     @BeforeAll
-    static void startServer() {
-        server = RedisServer.start();
+    static void startServer(TestInfo test) {
+        server = RedisServer.startFor(test);
     }
 
     @Override
@@ -120,6 +121,7 @@ class RedisBrokerContractTest extends BrokerContract
             var got = received(broker, "orders", BILLING);
             // One round trip, so that the subscription cannot come between the two.
             server.client()
+                    .primaryOf("doudou:topic:orders")
                     .execute(
                             List.of(
                                     Command.of("CONFIG", "SET", "min-replicas-to-write", "0"),
@@ -132,6 +134,7 @@ class RedisBrokerContractTest extends BrokerContract
                                             "body",
                                             "1")));
 
+            reconnect();
             assertThat(got.take()).isEqualTo("1");
             assertThat(broker.incidents().orElseThrow().gaps()).isEmpty();
         }
@@ -143,6 +146,7 @@ class RedisBrokerContractTest extends BrokerContract
         try (var broker = openCutOff()) {
             var got = received(broker, "orders", BILLING);
             server.client()
+                    .primaryOf("doudou:topic:orders")
                     .execute(
                             List.of(
                                     Command.of("CONFIG", "SET", "min-replicas-to-write", "0"),
@@ -150,6 +154,7 @@ class RedisBrokerContractTest extends BrokerContract
                                     Command.of("XADD", key, "*", "header", "{}", "body", "2"),
                                     Command.of("XTRIM", key, "MAXLEN", "1")));
 
+            reconnect();
             assertThat(got.take()).isEqualTo("2");
             assertThat(broker.incidents().orElseThrow().gaps())
                     .containsExactly(new Incidents.Gaps("orders", "billing", 1, 0));
@@ -182,8 +187,11 @@ class RedisBrokerContractTest extends BrokerContract
 
     @Override
     public Broker openWithLeastRights(String topic, String queue) {
-        server.execute(
-                ("ACL SETUSER shop reset on >pw " + LEAST_RIGHTS.formatted(topic)).split(" ", -1));
+        var rights =
+                this instanceof RedisServer.OnCluster
+                        ? LEAST_RIGHTS + " ~doudou:room:%1$s{* +cluster|slots +asking"
+                        : LEAST_RIGHTS;
+        server.execute(("ACL SETUSER shop reset on >pw " + rights.formatted(topic)).split(" ", -1));
         return open(
                 server.settings()
                         .with(RedisOptions.USER, "shop")
@@ -280,6 +288,8 @@ class RedisBrokerContractTest extends BrokerContract
                 Map.of(
                         "GDD_REDIS_ADDRESS",
                         "127.0.0.1:" + server.port(),
+                        "GDD_REDIS_CLUSTER",
+                        "" + server.settings().get(RedisOptions.CLUSTER),
                         "GDD_REDIS_TIMEOUT",
                         "60s",
                         "GDD_REDIS_USER",

@@ -129,8 +129,8 @@ class RedisOutageTest {
     @Test
     void aServerThatIsBusyIsWaitedForAndNotTakenForOneThatRefuses() throws Exception {
         server.execute("CONFIG", "SET", "lua-time-limit", "10");
-        try (var script = server.client().open();
-                var rescue = server.client().open()) {
+        try (var script = server.client().open("gosd");
+                var rescue = server.client().open("gosd")) {
             script.send(List.of(Command.of("EVAL", "while true do end", "0")));
             eventually(limit(RECOVERY_MAX), () -> isBusy(rescue));
             try (var here = opened(server.settings())) {

@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
 
 import java.time.Duration;
 import java.util.HashMap;
@@ -31,8 +32,8 @@ class RedisQueueContractTest extends QueueContract {
     private int connected;
 
     @BeforeAll
-    static void startServer() {
-        server = RedisServer.start("--appendonly", "yes", "--appendfsync", "no");
+    static void startServer(TestInfo test) {
+        server = RedisServer.startFor(test, "--appendonly", "yes", "--appendfsync", "no");
     }
 
     @Override

@@ -6,6 +6,7 @@ import io.doudou.testkit.RegistryContract;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestInfo;
 
 import java.time.Duration;
 
@@ -16,8 +17,8 @@ class RedisRegistryContractTest extends RegistryContract {
     @AutoClose private static RedisServer server;
 
     @BeforeAll
-    static void startServer() {
-        server = RedisServer.start();
+    static void startServer(TestInfo test) {
+        server = RedisServer.startFor(test);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package io.doudou.redis;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import io.doudou.option.Settings;
 import io.doudou.redis.option.RedisOptions;
 import io.doudou.redis.wire.Command;
@@ -11,16 +13,20 @@ import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
 import io.doudou.time.Ticker;
 
+import org.junit.jupiter.api.TestInfo;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
- * A real Redis server on a free local port with an empty directory, which tests can kill and
- * restart.
+ * A real Redis server, or a cluster, on free local ports with empty directories, which tests can
+ * kill and restart.
  */
 public final class RedisServer implements AutoCloseable {
 
@@ -37,6 +43,12 @@ public final class RedisServer implements AutoCloseable {
     private final int port = FreePort.find();
     private final List<String> arguments;
     private Redis client;
+
+    /** The further nodes, if this is the first node of a cluster. */
+    private final List<RedisServer> others = new ArrayList<>();
+
+    /** Marks a test class whose server is a cluster. */
+    public interface OnCluster {}
 
     private RedisServer(Path program, List<String> arguments) {
         this.program = program;
@@ -55,6 +67,71 @@ public final class RedisServer implements AutoCloseable {
     /** The same with Redis itself. */
     public static RedisServer start(String... arguments) {
         return start(REDIS, arguments);
+    }
+
+    /** Starts a server, or a cluster for a class that is {@link OnCluster}. */
+    public static RedisServer startFor(TestInfo test, String... arguments) {
+        return OnCluster.class.isAssignableFrom(test.getTestClass().orElseThrow())
+                ? startCluster(arguments)
+                : start(arguments);
+    }
+
+    /** Starts a cluster of three primaries. */
+    static RedisServer startCluster(String... arguments) {
+        var first = startNode(arguments);
+        first.execute("CLUSTER", "ADDSLOTSRANGE", "0", "5460");
+        first.addNode(arguments).execute("CLUSTER", "ADDSLOTSRANGE", "5461", "10922");
+        first.addNode(arguments).execute("CLUSTER", "ADDSLOTSRANGE", "10923", "16383");
+        first.client.close();
+        first.client =
+                new Redis(Server.of(first.settings(), RedisOptions.ADDRESS), Ticker.system());
+        first.awaitCluster();
+        return first;
+    }
+
+    private static RedisServer startNode(String... arguments) {
+        var own =
+                Stream.of(
+                        "--cluster-enabled",
+                        "yes",
+                        "--cluster-port",
+                        "" + FreePort.find(),
+                        "--repl-diskless-sync-delay",
+                        "0");
+        return start(Stream.concat(own, Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    /** Adds a node without slots to this cluster. */
+    RedisServer addNode(String... arguments) {
+        var node = startNode(arguments);
+        for (var known : nodes()) {
+            var busPort = known.arguments.get(known.arguments.indexOf("--cluster-port") + 1);
+            node.execute("CLUSTER", "MEET", "127.0.0.1", "" + known.port, busPort);
+        }
+        others.add(node);
+        return node;
+    }
+
+    private List<RedisServer> nodes() {
+        return Stream.concat(Stream.of(this), others.stream()).toList();
+    }
+
+    private void awaitCluster() {
+        eventually(
+                () ->
+                        executeOnEach("CLUSTER", "INFO").stream()
+                                .allMatch(it -> it.text().contains("cluster_state:ok")));
+    }
+
+    private List<Reply> executeOnEach(String... arguments) {
+        var replies = new ArrayList<Reply>();
+        for (var node : nodes()) {
+            var alone = node.settings().with(RedisOptions.CLUSTER, false);
+            try (var each = new Redis(Server.of(alone, RedisOptions.ADDRESS), Ticker.system())) {
+                replies.add(each.execute(Command.of(arguments)));
+            }
+        }
+        return replies;
     }
 
     /** Starts a server that writes each change to disk before it confirms it. */
@@ -98,7 +175,11 @@ public final class RedisServer implements AutoCloseable {
                         ? settings()
                         : settings().with(RedisOptions.PASSWORD, arguments.get(password));
         client = new Redis(Server.of(own, RedisOptions.ADDRESS), Ticker.system());
+        others.forEach(RedisServer::restart);
         process.await(this::isReady);
+        if (!others.isEmpty()) {
+            awaitCluster();
+        }
     }
 
     private boolean isReady() {
@@ -112,6 +193,7 @@ public final class RedisServer implements AutoCloseable {
 
     /** Kills the server without warning, as when its machine fails. */
     public void kill() {
+        others.forEach(RedisServer::kill);
         client.close();
         process.kill();
     }
@@ -129,6 +211,7 @@ public final class RedisServer implements AutoCloseable {
     public Settings settings() {
         return Settings.none()
                 .with(RedisOptions.ADDRESS, "127.0.0.1:" + port)
+                .with(RedisOptions.CLUSTER, !others.isEmpty())
                 .with(RedisOptions.TIMEOUT, Duration.ofSeconds(10));
     }
 
@@ -148,8 +231,14 @@ public final class RedisServer implements AutoCloseable {
         return execute("HLEN", "gosd").number();
     }
 
+    /** In a cluster, a command without a key goes to all nodes, and their lists are joined. */
     public Reply execute(String... arguments) {
-        return client.execute(Command.of(arguments));
+        if (others.isEmpty()
+                || !Set.of("ACL", "CONFIG", "FLUSHALL", "KEYS").contains(arguments[0])) {
+            return client.execute(Command.of(arguments));
+        }
+        var lists = executeOnEach(arguments).stream().filter(Reply.ArrayReply.class::isInstance);
+        return new Reply.ArrayReply(lists.flatMap(it -> it.list().stream()).toList());
     }
 
     Redis client() {
@@ -163,6 +252,7 @@ public final class RedisServer implements AutoCloseable {
 
     @Override
     public void close() {
+        others.forEach(RedisServer::close);
         client.close();
         process.close();
     }

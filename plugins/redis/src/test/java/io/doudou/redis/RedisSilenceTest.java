@@ -66,7 +66,7 @@ class RedisSilenceTest {
                                         Settings.none().with(RedisOptions.ADDRESS, relay.address()),
                                         RedisOptions.ADDRESS),
                                 Ticker.system());
-                var connection = redis.open()) {
+                var connection = redis.open("gosd")) {
             var large = List.of(Command.of("ECHO", "x".repeat(6 << 20)));
             relay.fallSilent();
 

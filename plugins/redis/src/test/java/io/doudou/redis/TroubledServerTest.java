@@ -114,7 +114,7 @@ class TroubledServerTest {
     /** Repeated, because the short timeout also applies to connecting. */
     private static Connection connected(Redis redis) {
         var opened = new ArrayList<Connection>();
-        eventually(SOON, despiteOutages(() -> opened.add(redis.open())));
+        eventually(SOON, despiteOutages(() -> opened.add(redis.open("gosd"))));
         return opened.getFirst();
     }
 

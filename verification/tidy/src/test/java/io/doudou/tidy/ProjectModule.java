@@ -213,7 +213,7 @@ record ProjectModule(
                                     "com.google.pubsub",
                                     "io.grpc"),
                     onCore("rabbitmq").with("com.rabbitmq.client"),
-                    onCore("redis").owning("redis", "gosd"),
+                    onCore("redis").owning("redis", "gosd").with("redis.clients.jedis"),
                     onCore("zookeeper").with("org.apache.curator", "org.apache.zookeeper"),
                     GENERATOR,
                     alone("protoc").with("com.google.protobuf"),

@@ -283,7 +283,7 @@ public final class EntryList {
      * @throws io.doudou.redis.wire.Refusal when the user may not subscribe to changes
      */
     Connection changes() {
-        var connection = redis.open();
+        var connection = redis.open(key);
         try {
             var subscribe = Command.of("SUBSCRIBE", channel());
             redis.require("SUBSCRIBE", connection.execute(List.of(subscribe)).getFirst());
@@ -299,23 +299,27 @@ public final class EntryList {
 
     /** Whether the server can expire fields. Not cached, because the server may be replaced. */
     private boolean fieldsExpire() {
-        var probe = Command.of("HPEXPIRE", key + ":none", "1", "FIELDS", "1", "none");
+        var probe = Command.of("HPEXPIRE", beside(":none"), "1", "FIELDS", "1", "none");
         return redis.executeUnchecked(probe) instanceof Reply.ArrayReply;
     }
 
     private String meta() {
-        return key + ":meta";
+        return beside(":meta");
     }
 
     private String leased() {
-        return key + ":leased";
+        return beside(":leased");
     }
 
     private String channel() {
-        return key + ":changes";
+        return beside(":changes");
     }
 
     private String leaseKey(String field) {
-        return key + ":lease:" + field;
+        return beside(":lease") + ":" + field;
+    }
+
+    private String beside(String suffix) {
+        return redis.beside(key, key + suffix);
     }
 }

@@ -25,6 +25,12 @@ public final class RedisOptions {
                     .where(Address::isList, Address.RULE + ", or a list of them");
 
     /**
+     * Whether {@code GDD_REDIS_ADDRESS} names nodes of a Redis Cluster; one is enough. Needs the
+     * library Jedis, which {@code doudou add redis-cluster} adds.
+     */
+    public static final Option<Boolean> CLUSTER = Option.flag("GDD_REDIS_CLUSTER", false);
+
+    /**
      * The Sentinels that name the primary, as {@code host:port}, separated by commas. {@code
      * GDD_REDIS_ADDRESS} is then not used. Empty: none.
      */
@@ -166,6 +172,7 @@ public final class RedisOptions {
                 new ArrayList<Option<?>>(
                         List.of(
                                 ADDRESS,
+                                CLUSTER,
                                 SENTINELS,
                                 SENTINEL_PRIMARY,
                                 SENTINEL_PASSWORD,

@@ -449,7 +449,7 @@ public final class TopicStream {
     }
 
     private String limitsKey() {
-        return "doudou:room:" + topic;
+        return redis.beside(stream(), "doudou:room:" + topic);
     }
 
     private static byte[] text(String text) {

@@ -50,6 +50,18 @@ public final class Command {
         return new String(arguments.getFirst(), UTF_8);
     }
 
+    /** The first key, by which a cluster finds the node. */
+    byte[] key() {
+        int index =
+                switch (name()) {
+                    case "EVAL", "EVALSHA" -> 3;
+                    case "XINFO", "XGROUP" -> 2;
+                    case "XREADGROUP" -> arguments.size() - 2;
+                    default -> 1;
+                };
+        return arguments.get(Math.min(index, arguments.size() - 1));
+    }
+
     /** Encodes the command as a RESP array of bulk strings. */
     void write(Bytes out) {
         out.write('*');

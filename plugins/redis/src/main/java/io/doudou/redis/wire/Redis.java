@@ -1,5 +1,7 @@
 package io.doudou.redis.wire;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
@@ -7,6 +9,8 @@ import io.doudou.fault.Unreachable;
 import io.doudou.plugin.Trust;
 import io.doudou.redis.option.RedisOptions;
 import io.doudou.time.Ticker;
+
+import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.time.Duration;
@@ -16,8 +20,8 @@ import java.util.List;
 import java.util.concurrent.Semaphore;
 
 /**
- * A client of a Redis primary with a small connection pool; it follows a failover. Connects at
- * first use. Thread-safe; calls block, so virtual threads suit it best.
+ * A client of a Redis primary with a small connection pool, or of a cluster; it follows a failover.
+ * Connects at first use. Thread-safe; calls block, so virtual threads suit it best.
  *
  * <p>A failed connection is a {@link ServiceException}: {@link Unreachable} when nothing was sent,
  * {@link Unknown} when the command may have been executed. An error reply is a {@link Refusal}, or
@@ -33,6 +37,7 @@ public final class Redis implements AutoCloseable {
 
     private final Server server;
     private final Primary primary;
+    private final @Nullable Cluster cluster;
     private final Ticker ticker;
     private final Semaphore permits = new Semaphore(CONNECTIONS_MAX);
 
@@ -47,6 +52,7 @@ public final class Redis implements AutoCloseable {
                 server.sentinel()
                         .<Primary>map(sentinel -> new SentinelPrimary(server, sentinel, ticker))
                         .orElseGet(() -> new ListedPrimary(server));
+        this.cluster = server.isCluster() ? new Cluster(server, ticker) : null;
         this.ticker = ticker;
     }
 
@@ -80,8 +86,38 @@ public final class Redis implements AutoCloseable {
         return Connection.require(server, command, reply);
     }
 
-    /** Opens a connection outside the pool, for commands that wait; the caller closes it. */
-    public Connection open() {
+    /**
+     * The name for a key that scripts use together with another. In a cluster both must be in one
+     * slot, which the part in braces decides.
+     */
+    public String beside(String key, String name) {
+        return cluster == null ? name : name + "{" + key + "}";
+    }
+
+    /** A client of each primary, for commands without a key. */
+    public List<Redis> primaries() {
+        return cluster == null ? List.of(this) : cluster.primaries();
+    }
+
+    /** A client of the primary that has a key now, for commands without a key. */
+    public Redis primaryOf(String key) {
+        return cluster == null ? this : cluster.primaryOf(key.getBytes(UTF_8));
+    }
+
+    /** A client of the server at the other end of a connection. */
+    public Redis serverOf(Connection connection) {
+        return cluster == null ? this : cluster.node(connection.address());
+    }
+
+    /**
+     * Opens a connection outside the pool, for commands that wait on a key; the caller closes it.
+     */
+    public Connection open(String key) {
+        requireOpen();
+        return cluster == null ? open() : cluster.open(key);
+    }
+
+    private Connection open() {
         requireOpen();
         try {
             return primary.open();
@@ -91,8 +127,11 @@ public final class Redis implements AutoCloseable {
     }
 
     /** A replica has executed no write, so the commands are sent again on a new connection. */
-    private List<Reply> send(List<Command> commands) {
+    List<Reply> send(List<Command> commands) {
         requireOpen();
+        if (cluster != null) {
+            return cluster.send(commands);
+        }
         acquire();
         try {
             var replies = send(commands, borrow());
@@ -145,7 +184,7 @@ public final class Redis implements AutoCloseable {
     }
 
     /** What is wrong with one connection is likely to be wrong with the others. */
-    private void closeIdle() {
+    void closeIdle() {
         synchronized (idle) {
             idle.forEach(each -> each.connection.close());
             idle.clear();
@@ -222,6 +261,9 @@ public final class Redis implements AutoCloseable {
     @Override
     public void close() {
         closed = true;
+        if (cluster != null) {
+            cluster.close();
+        }
         primary.close();
         closeIdle();
     }

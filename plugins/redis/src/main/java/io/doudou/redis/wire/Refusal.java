@@ -41,6 +41,8 @@ public final class Refusal extends RuntimeException {
             "allow GDD_REDIS_USER to use the change channel: &gosd:changes, with the value of"
                     + " GDD_REDIS_KEY in place of gosd";
 
+    private static final String SEE_LOG = "see the log of the server";
+
     private final String code;
 
     private Refusal(String message, String code) {
@@ -51,6 +53,10 @@ public final class Refusal extends RuntimeException {
     /** The exception for an error reply: {@link Unreachable} if it is temporary, else a refusal. */
     static RuntimeException of(Server server, String command, String text) {
         var code = code(text);
+        if (server.isCluster() && (code.equals("MOVED") || code.equals("ASK"))) {
+            return new Unreachable(
+                    "the Redis Cluster at %s is moving a slot: %s".formatted(server.name(), text));
+        }
         if (TRANSIENT.contains(code)) {
             return new Unreachable(
                     "redis at %s is not ready: %s; %s"
@@ -114,11 +120,14 @@ public final class Refusal extends RuntimeException {
             case "DENIED" ->
                     "the server runs in protected mode: give it a password or an address"
                             + " to listen on";
-            case "MOVED", "CROSSSLOT" -> "it is part of a Redis Cluster, which is not supported";
+            case "MOVED", "CROSSSLOT" ->
+                    "it is part of a Redis Cluster: run doudou add redis-cluster, which sets"
+                            + " GDD_REDIS_CLUSTER=true";
+            case "ERR" -> command.equals("CLUSTER") ? "check GDD_REDIS_CLUSTER" : SEE_LOG;
             case "OOM" -> "its memory is full: see maxmemory in its configuration";
             case "MISCONF" -> "it cannot write to its disk: see its log";
             case "NOREPLICAS" -> "it has too few replicas: see min-replicas-to-write";
-            default -> "see the log of the server";
+            default -> SEE_LOG;
         };
     }
 }

@@ -27,6 +27,7 @@ import javax.net.ssl.SSLSocketFactory;
  *
  * @param addresses those of a primary and its replicas, or of the Sentinels
  * @param sentinel present when the addresses are those of Sentinels
+ * @param isCluster whether the addresses are those of nodes of a Redis Cluster
  * @param user empty for the default user
  * @param password that of now, because its file may be replaced; empty for none
  * @param database the number of the database; 0 is the default
@@ -36,6 +37,7 @@ import javax.net.ssl.SSLSocketFactory;
 public record Server(
         List<Address> addresses,
         Optional<Sentinel> sentinel,
+        boolean isCluster,
         String user,
         Supplier<String> password,
         int database,
@@ -69,6 +71,7 @@ public record Server(
         return new Server(
                 addresses,
                 sentinel(settings),
+                isCluster(settings, addresses),
                 settings.get(RedisOptions.USER),
                 password(settings),
                 settings.get(RedisOptions.DATABASE),
@@ -108,7 +111,36 @@ public record Server(
 
     /** The Sentinels themselves, which have their own password and no databases. */
     Server asSentinels(Sentinel login) {
-        return new Server(addresses, Optional.empty(), "", login::password, 0, tls, timeout);
+        return new Server(addresses, Optional.empty(), false, "", login::password, 0, tls, timeout);
+    }
+
+    /** Nodes of this cluster, as servers of their own. */
+    Server asNodes(List<Address> nodes) {
+        return new Server(nodes, Optional.empty(), false, user, password, 0, tls, timeout);
+    }
+
+    private static boolean isCluster(Settings settings, List<Address> addresses) {
+        if (!settings.get(RedisOptions.CLUSTER)) {
+            return false;
+        }
+        if (sentinel(settings).isPresent()) {
+            throw new IllegalArgumentException(
+                    "GDD_REDIS_CLUSTER is true, but a cluster has no Sentinels: remove"
+                            + " GDD_REDIS_SENTINELS");
+        }
+        if (settings.get(RedisOptions.DATABASE) > 0
+                || addresses.stream().anyMatch(each -> each.database() > 0)) {
+            throw new IllegalArgumentException(
+                    "GDD_REDIS_CLUSTER is true, but a cluster has only the database 0: remove"
+                            + " GDD_REDIS_DATABASE, or the number after the address");
+        }
+        if (Server.class.getResource("/redis/clients/jedis/Jedis.class") == null
+                && ModuleLayer.boot().findModule("redis.clients.jedis").isEmpty()) {
+            throw new IllegalArgumentException(
+                    "GDD_REDIS_CLUSTER is true, which needs the library redis.clients:jedis: run"
+                            + " doudou add redis-cluster");
+        }
+        return true;
     }
 
     private static SSLSocketFactory sockets(Settings settings) {

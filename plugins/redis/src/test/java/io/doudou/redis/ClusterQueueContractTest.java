@@ -1,0 +1,7 @@
+package io.doudou.redis;
+
+import org.junit.jupiter.api.Tag;
+
+/** The same cases on a Redis Cluster. */
+@Tag("system")
+class ClusterQueueContractTest extends RedisQueueContractTest implements RedisServer.OnCluster {}

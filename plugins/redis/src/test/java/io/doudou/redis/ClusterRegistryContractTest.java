@@ -1,0 +1,8 @@
+package io.doudou.redis;
+
+import org.junit.jupiter.api.Tag;
+
+/** The same cases on a Redis Cluster. */
+@Tag("system")
+class ClusterRegistryContractTest extends RedisRegistryContractTest
+        implements RedisServer.OnCluster {}
