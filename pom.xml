@@ -66,6 +66,7 @@
     <module>plugins/kafka</module>
     <module>plugins/mqtt</module>
     <module>plugins/pubsub</module>
+    <module>plugins/nsq</module>
 
     <module>tools/generator</module>
     <module>tools/protoc</module>
@@ -203,6 +204,11 @@
       <dependency>
         <groupId>io.doudou</groupId>
         <artifactId>doudou-mqtt</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.doudou</groupId>
+        <artifactId>doudou-nsq</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

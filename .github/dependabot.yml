@@ -36,6 +36,7 @@ updates:
       - /dev/consul
       - /dev/h2spec
       - /plugins/pubsub/src/test/go
+      - /plugins/nsq/src/test/go
       - /verification/interop/src/test/go/grpc
       - /verification/interop/src/test/go/grpcurl
     schedule:

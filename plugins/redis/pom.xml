@@ -40,5 +40,10 @@
       <artifactId>sqlite-jdbc</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-data</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -72,6 +72,11 @@
       </dependency>
       <dependency>
         <groupId>io.doudou</groupId>
+        <artifactId>doudou-nsq</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.doudou</groupId>
         <artifactId>doudou-pubsub</artifactId>
         <version>${project.version}</version>
       </dependency>

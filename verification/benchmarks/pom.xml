@@ -116,6 +116,10 @@
     </dependency>
     <dependency>
       <groupId>io.doudou</groupId>
+      <artifactId>doudou-nsq</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
       <artifactId>doudou-kafka</artifactId>
     </dependency>
     <dependency>

@@ -6,6 +6,7 @@ import (
 	"github.com/micro/go-micro/registry"
 	"github.com/micro/go-micro/registry/memory"
 	"github.com/micro/go-micro/transport"
+	"github.com/micro/go-plugins/broker/nsq"
 	"github.com/micro/go-plugins/registry/consul"
 	"github.com/micro/go-plugins/registry/nats"
 )
@@ -14,6 +15,7 @@ import (
 var (
 	newBroker         = broker.NewBroker
 	newNatsBroker     = natsbroker.NewBroker
+	newNsqBroker      = nsq.NewBroker
 	newMdnsRegistry   = registry.NewRegistry
 	newMemoryRegistry = memory.NewRegistry
 	newConsulRegistry = consul.NewRegistry

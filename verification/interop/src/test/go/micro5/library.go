@@ -23,3 +23,6 @@ var (
 	newEtcdRegistry   = etcd.NewEtcdRegistry
 	newNatsRegistry   = nats.NewNatsRegistry
 )
+
+// This release has no broker on NSQ.
+var newNsqBroker func(...broker.Option) broker.Broker

@@ -7,13 +7,13 @@ import (
 	"go-micro.dev/v5/broker"
 )
 
-// pubsub publishes and subscribes through the HTTP broker, NATS or RabbitMQ. Commands and their reports:
+// pubsub publishes and subscribes through the HTTP broker, NATS, NSQ or RabbitMQ. Commands and their reports:
 //
 //	subscribe TOPIC [QUEUE]   "subscribed TOPIC"; from then on "got TOPIC TEXT USER"
 //	publish TOPIC TEXT        "published TEXT", or "failed publish REASON"
 func pubsub(arguments []string) error {
 	flags := flag.NewFlagSet("pubsub", flag.ExitOnError)
-	domain := flags.String("domain", "", "mDNS domain; empty: that of the library; nats:ADDRESS or rabbitmq:URL")
+	domain := flags.String("domain", "", "mDNS domain; empty: that of the library; nats:ADDRESS, nsq:ADDRESS or rabbitmq:URL")
 	flags.Parse(arguments)
 
 	through := openBroker(*domain)
@@ -39,6 +39,9 @@ func openBroker(domain string) broker.Broker {
 	}
 	if address, isRabbit := strings.CutPrefix(domain, "rabbitmq:"); isRabbit {
 		return newRabbitBroker(broker.Addrs(address))
+	}
+	if address, isNsq := strings.CutPrefix(domain, "nsq:"); isNsq {
+		return newNsqBroker(broker.Addrs(address))
 	}
 	return newBroker(broker.Registry(openRegistry(domain)), broker.Addrs("127.0.0.1:0"))
 }

@@ -159,6 +159,20 @@ class OneLineTest {
 
     @Test
     @Tag("system")
+    void messagesGoThroughNsq() throws Exception {
+        var port = FreePort.find();
+        var httpPort = FreePort.find();
+        addresses.put("GDD_BROKER_ADDRESS", "127.0.0.1:" + port + "/" + httpPort);
+        start(
+                RequiredTool.go("nsqd").require().toString(),
+                "--data-path=" + folder,
+                "--tcp-address=127.0.0.1:" + port,
+                "--http-address=127.0.0.1:" + httpPort);
+        assertThat(customerOutput("GDD_BROKER=nsq")).isEqualTo(EXPECTED_OUTPUT);
+    }
+
+    @Test
+    @Tag("system")
     void messagesGoThroughPubsub() throws Exception {
         var address = "127.0.0.1:" + FreePort.find();
         addresses.put("PUBSUB_EMULATOR_HOST", address);

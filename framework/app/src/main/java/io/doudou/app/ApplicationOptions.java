@@ -86,7 +86,7 @@ public final class ApplicationOptions {
     /**
      * Delivers events between services: {@code memory}, within this process; {@code http}, from
      * process to process without a server; or a plugin for a broker server: {@code redis}, {@code
-     * nats}, {@code rabbitmq}, {@code kafka}, {@code pubsub} or {@code mqtt}.
+     * nats}, {@code rabbitmq}, {@code kafka}, {@code pubsub}, {@code nsq} or {@code mqtt}.
      */
     public static final Option<String> BROKER =
             Option.text("GDD_BROKER", "memory").orKey("MICRO_BROKER");

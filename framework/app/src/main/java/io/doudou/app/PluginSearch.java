@@ -38,6 +38,7 @@ record PluginSearch(List<Plugin> found, boolean isIncomplete) {
                     "io.doudou.nats.NatsBrokerPlugin",
                     "io.doudou.nats.NatsRegistryPlugin",
                     "io.doudou.nats.NatsTransportPlugin",
+                    "io.doudou.nsq.NsqBrokerPlugin",
                     "io.doudou.pubsub.PubsubBrokerPlugin",
                     "io.doudou.rabbitmq.RabbitmqBrokerPlugin",
                     "io.doudou.rabbitmq.RabbitmqTransportPlugin",

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 
 /**
  * The JSON form of a message in go-micro: {@code {"Header":{...},"Body":"<base64>"}} with sorted
- * names, used by its HTTP broker and its broker on NATS. Stateless.
+ * names, used by its HTTP broker and its brokers on NATS and NSQ. Stateless.
  */
 @Spi
 public final class MessageJson {

@@ -113,6 +113,11 @@ public abstract class BrokerContract {
         return "ce-";
     }
 
+    /** Whether a topic without subscribers holds its messages for the first; false by default. */
+    protected boolean holdsMessagesForFirstSubscriber() {
+        return false;
+    }
+
     /** How long to wait for a message; only tests that fail wait so long. */
     protected Duration patience() {
         return Duration.ofSeconds(30);
@@ -165,6 +170,9 @@ public abstract class BrokerContract {
         publisher.publish("orders", Message.of("before"));
         var orders = subscribe("orders", SubscriptionOptions.defaults());
         publisher.publish("orders", Message.of("after"));
+        if (holdsMessagesForFirstSubscriber()) {
+            assertThat(orders.texts(1)).containsExactly("before");
+        }
         assertThat(orders.texts(1)).containsExactly("after");
     }
 

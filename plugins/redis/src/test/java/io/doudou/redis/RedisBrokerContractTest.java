@@ -189,7 +189,9 @@ class RedisBrokerContractTest extends BrokerContract
     public Broker openWithLeastRights(String topic, String queue) {
         var rights =
                 this instanceof RedisServer.OnCluster
-                        ? LEAST_RIGHTS + " ~doudou:room:%1$s{* +cluster|slots +asking"
+                        ? LEAST_RIGHTS
+                                + " ~doudou:room:%1$s{* ~doudou:room:%1$s.dead{* +cluster|slots"
+                                + " +asking"
                         : LEAST_RIGHTS;
         server.execute(("ACL SETUSER shop reset on >pw " + rights.formatted(topic)).split(" ", -1));
         return open(

@@ -112,7 +112,7 @@ public final class RedisServer implements AutoCloseable {
         return node;
     }
 
-    private List<RedisServer> nodes() {
+    List<RedisServer> nodes() {
         return Stream.concat(Stream.of(this), others.stream()).toList();
     }
 
@@ -124,14 +124,15 @@ public final class RedisServer implements AutoCloseable {
     }
 
     private List<Reply> executeOnEach(String... arguments) {
-        var replies = new ArrayList<Reply>();
-        for (var node : nodes()) {
-            var alone = node.settings().with(RedisOptions.CLUSTER, false);
-            try (var each = new Redis(Server.of(alone, RedisOptions.ADDRESS), Ticker.system())) {
-                replies.add(each.execute(Command.of(arguments)));
-            }
+        return nodes().stream().map(node -> node.executeHere(arguments)).toList();
+    }
+
+    /** Executes a command on this very node of a cluster. */
+    Reply executeHere(String... arguments) {
+        var alone = settings().with(RedisOptions.CLUSTER, false);
+        try (var here = new Redis(Server.of(alone, RedisOptions.ADDRESS), Ticker.system())) {
+            return here.execute(Command.of(arguments));
         }
-        return replies;
     }
 
     /** Starts a server that writes each change to disk before it confirms it. */

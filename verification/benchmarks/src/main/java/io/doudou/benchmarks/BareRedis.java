@@ -2,8 +2,11 @@ package io.doudou.benchmarks;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.RedisClient;
+import redis.clients.jedis.RedisClusterClient;
 import redis.clients.jedis.StreamEntryID;
+import redis.clients.jedis.UnifiedJedis;
 import redis.clients.jedis.params.XAddParams;
 import redis.clients.jedis.params.XReadGroupParams;
 
@@ -17,12 +20,20 @@ final class BareRedis implements BrokerSpeed.Client {
     private static final XReadGroupParams BATCH =
             XReadGroupParams.xReadGroupParams().count(32).block(100);
 
-    private final RedisClient redis;
+    private final UnifiedJedis redis;
     private final Thread reading;
     private volatile boolean isClosed;
 
-    BareRedis(String address, Runnable arrived) {
-        redis = RedisClient.create("redis://" + address);
+    static BareRedis single(String address, Runnable arrived) {
+        return new BareRedis(RedisClient.create("redis://" + address), arrived);
+    }
+
+    static BareRedis cluster(String address, Runnable arrived) {
+        return new BareRedis(RedisClusterClient.create(HostAndPort.from(address)), arrived);
+    }
+
+    private BareRedis(UnifiedJedis redis, Runnable arrived) {
+        this.redis = redis;
         redis.xgroupCreate(NAME, NAME, StreamEntryID.XGROUP_LAST_ENTRY, true);
         reading = Thread.ofPlatform().start(() -> read(arrived));
     }

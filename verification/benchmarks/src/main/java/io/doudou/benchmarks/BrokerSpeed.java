@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
  * Measures throughput and latency from publishers to one subscriber, for a broker or a plain client
  * library. It has no warm-up of its own, but can be run repeatedly.
  */
-final class BrokerSpeed implements AutoCloseable {
+final class BrokerSpeed implements Rounds {
 
     /** The topic of every message. */
     static final String TOPIC = "speed";
@@ -99,7 +99,8 @@ final class BrokerSpeed implements AutoCloseable {
         }
     }
 
-    Speed measure(int messages, int singles, int publishers) throws InterruptedException {
+    @Override
+    public Speed measure(int messages, int singles, int publishers) throws InterruptedException {
         var perSecond = perSecond(messages / publishers, publishers);
         return Speed.of(perSecond, nanos(singles));
     }

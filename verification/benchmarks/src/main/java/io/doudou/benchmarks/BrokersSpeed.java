@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Measures the throughput and latency of brokers between two programs, compared with the plain
@@ -34,13 +35,20 @@ record BrokersSpeed(SystemsPlan plan, Report report) {
             List.of(
                     new BrokerCase(MEMORY, List.of(), null),
                     new BrokerCase("http", List.of(), null),
-                    new BrokerCase("kafka", List.of(SystemKind.KAFKA), BareKafka::new),
-                    new BrokerCase("rabbitmq", List.of(SystemKind.RABBITMQ), BareRabbitmq::new),
-                    new BrokerCase("pubsub", List.of(SystemKind.PUBSUB), BarePubsub::new),
-                    new BrokerCase("mqtt", List.of(SystemKind.MQTT), BareMqtt::new),
-                    new BrokerCase("redis", List.of(SystemKind.REDIS), BareRedis::new),
-                    new BrokerCase("nats.core", List.of(SystemKind.NATS), BareNats::core),
-                    new BrokerCase("nats.stream", List.of(SystemKind.NATS), BareNats::stream));
+                    new BrokerCase("kafka", List.of(SystemKind.KAFKA), inJava(BareKafka::new)),
+                    new BrokerCase(
+                            "rabbitmq", List.of(SystemKind.RABBITMQ), inJava(BareRabbitmq::new)),
+                    new BrokerCase("pubsub", List.of(SystemKind.PUBSUB), inJava(BarePubsub::new)),
+                    new BrokerCase("mqtt", List.of(SystemKind.MQTT), inJava(BareMqtt::new)),
+                    new BrokerCase("redis", List.of(SystemKind.REDIS), inJava(BareRedis::single)),
+                    new BrokerCase(
+                            "redis.cluster",
+                            List.of(SystemKind.CLUSTER),
+                            inJava(BareRedis::cluster)),
+                    new BrokerCase("nsq", List.of(SystemKind.NSQ), BareNsq::new),
+                    new BrokerCase("nats.core", List.of(SystemKind.NATS), inJava(BareNats::core)),
+                    new BrokerCase(
+                            "nats.stream", List.of(SystemKind.NATS), inJava(BareNats::stream)));
 
     /** Connects a client library to a server, as {@link BrokerSpeed.ClientOpener} does. */
     private interface Library {
@@ -53,13 +61,16 @@ record BrokersSpeed(SystemsPlan plan, Report report) {
      * @param name the broker's name, optionally followed by a dot and its delivery mode
      * @param systems the servers that it needs: one or none
      */
-    private record BrokerCase(String name, List<SystemKind> systems, @Nullable Library library) {
+    private record BrokerCase(
+            String name, List<SystemKind> systems, @Nullable Function<String, Rounds> library) {
 
-        @Nullable BrokerSpeed open(Systems.SystemBackend backend) {
-            return library == null
-                    ? null
-                    : new BrokerSpeed(arrived -> library.open(backend.address(), arrived));
+        @Nullable Rounds open(Systems.SystemBackend backend) {
+            return library == null ? null : library.apply(backend.address());
         }
+    }
+
+    private static Function<String, Rounds> inJava(Library library) {
+        return address -> new BrokerSpeed(arrived -> library.open(address, arrived));
     }
 
     static void measure(SystemsPlan plan, Report report) throws IOException, InterruptedException {
@@ -110,6 +121,8 @@ record BrokersSpeed(SystemsPlan plan, Report report) {
         environment.put("GDD_BROKER", brokerCase.name().replaceFirst("\\..*", ""));
         environment.put(
                 "GDD_NATS_DELIVERY", brokerCase.name().endsWith("core") ? "core" : "jetstream");
+        environment.put(
+                "GDD_REDIS_CLUSTER", "" + brokerCase.systems().contains(SystemKind.CLUSTER));
         environment.put("GDD_PORT", "0");
         if (!brokerCase.systems().isEmpty()) {
             environment.put("GDD_REGISTRY", MEMORY);
@@ -117,7 +130,7 @@ record BrokersSpeed(SystemsPlan plan, Report report) {
         return Application.with(Settings.load(new String[0], environment, Path.of(""))).start();
     }
 
-    private Speed measureRound(BrokerSpeed speed) throws InterruptedException {
+    private Speed measureRound(Rounds speed) throws InterruptedException {
         return speed.measure(
                 plan.messages() / ROUND_DIVISOR, plan.singles() / ROUND_DIVISOR, PUBLISHERS);
     }

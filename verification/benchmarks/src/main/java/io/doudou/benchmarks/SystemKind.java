@@ -1,6 +1,7 @@
 package io.doudou.benchmarks;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,10 @@ enum SystemKind {
     EUREKA(ServerProcess.JAVA, "Eureka serves"),
 
     MQTT("mosquitto", "running"),
+    NSQ("nsqd", "TCP: listening"),
+
+    /** A cluster whose only node has all slots: a topic is on one node in any cluster. */
+    CLUSTER("redis-server", "Cluster state changed: ok"),
 
     RABBITMQ("rabbitmq-server", "Server startup complete"),
 
@@ -142,6 +147,29 @@ enum SystemKind {
                                     .toString(),
                             "--server.port=" + port);
             case MQTT -> List.of("-p", port);
+            case NSQ ->
+                    List.of(
+                            "--tcp-address=" + address(port),
+                            "--http-address=127.0.0.1:" + (Integer.parseInt(port) + 1));
+            case CLUSTER -> {
+                Files.writeString(
+                        folder.resolve("nodes.conf"),
+                        "%s %s@0 myself,master - 0 0 1 connected 0-16383\nvars currentEpoch 1 lastVoteEpoch 0\n"
+                                .formatted("1".repeat(40), address(port)));
+                yield List.of(
+                        "--bind",
+                        "127.0.0.1",
+                        "--port",
+                        port,
+                        "--save",
+                        "",
+                        "--cluster-enabled",
+                        "yes",
+                        "--cluster-announce-ip",
+                        "127.0.0.1",
+                        "--cluster-port",
+                        "" + ServerProcess.freePort());
+            }
             case RABBITMQ -> {
                 var node = "" + ServerProcess.freePort();
                 yield List.of(folder.toString(), port, node, "" + ServerProcess.freePort());

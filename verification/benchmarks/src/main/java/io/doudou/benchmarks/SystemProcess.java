@@ -54,7 +54,7 @@ final class SystemProcess implements AutoCloseable {
         }
     }
 
-    private static Optional<Path> program(String name) {
+    static Optional<Path> program(String name) {
         var path = System.getenv().getOrDefault("PATH", "").split(File.pathSeparator);
         return Stream.concat(
                         Arrays.stream(path).map(Path::of),

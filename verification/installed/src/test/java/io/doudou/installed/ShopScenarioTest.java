@@ -151,7 +151,7 @@ class ShopScenarioTest {
                 file,
                 Files.readString(file).replace("# GDD_RATE_CALLER:", "GDD_RATE_CALLER: 999/s"));
         production.rollOut(cluster, "orders");
-        assertThat(cluster.kubectl("get", "cm", "orders-live", "-o", "jsonpath={.data.*}"))
+        assertThat(cluster.kubectl("get", "cm", "orders-live", "-o", "jsonpath={.data.GDD_RATE_CALLER}"))
                 .isEqualTo("999/s");
     }
 

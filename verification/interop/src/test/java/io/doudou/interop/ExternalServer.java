@@ -137,6 +137,20 @@ final class ExternalServer implements AutoCloseable {
         return host;
     }
 
+    /** Starts an nsqd that keeps messages in a folder. */
+    static ExternalServer startNsq(Path folder, int httpPort) {
+        var port = FreePort.find();
+        var command =
+                List.of(
+                        RequiredTool.go("nsqd").require().toString(),
+                        "--data-path=" + folder,
+                        "--tcp-address=127.0.0.1:" + port,
+                        "--http-address=127.0.0.1:" + httpPort);
+        var host = new ExternalServer(".*TCP: listening.*", command, port);
+        host.begin();
+        return host;
+    }
+
     /** Starts a server of MQTT. */
     static ExternalServer startMosquitto() {
         var program = RequiredTool.debian("mosquitto").require().toString();

@@ -48,6 +48,7 @@ record OptionGroup(String title, Pattern keys) {
                     group("Kubernetes", "GDD_KUBERNETES_.*"),
                     group("NATS", "GDD_NATS_.*"),
                     group("MQTT", "GDD_MQTT_.*"),
+                    group("NSQ", "GDD_NSQ_.*"),
                     group("RabbitMQ", "GDD_RABBITMQ_.*"),
                     group("Kafka", "GDD_KAFKA_.*"),
                     group("Google Cloud Pub/Sub", "(GDD_)?PUBSUB_.*"),

@@ -204,6 +204,7 @@ record ProjectModule(
                     onCore("kubernetes"),
                     onCore("mqtt").with("org.eclipse.paho.mqttv5"),
                     onCore("nats").with("io.nats.client"),
+                    onCore("nsq"),
                     onCore("pubsub")
                             .with(
                                     "com.google.api",

@@ -117,11 +117,22 @@ public final class Features {
                     broker("redis", "Redis", "GDD_REDIS_ADDRESS=127.0.0.1:6379")
                             .brings("io.doudou.gosd")
                             .then("To find services through it too, set GDD_REGISTRY=redis."),
-                    atServer(Feature.of("redis-cluster", "events through a Redis Cluster", "integrations/redis.md")
- .needs(module("redis"), Library.of("redis.clients:jedis").in(RUNTIME), LOG_BRIDGE)
- .sets("GDD_BROKER=redis", "GDD_REDIS_CLUSTER=true"), "a Redis Cluster", "GDD_REDIS_ADDRESS=127.0.0.1:6379")
- .then("To find services through it too, set GDD_REGISTRY=redis."),
-broker("mqtt", "an MQTT server", "GDD_MQTT_ADDRESS=tcp://127.0.0.1:1883"),
+                    atServer(
+                                    Feature.of(
+                                                    "redis-cluster",
+                                                    "events through a Redis Cluster",
+                                                    "integrations/redis.md")
+                                            .needs(
+                                                    module("redis"),
+                                                    Library.of("redis.clients:jedis").in(RUNTIME),
+                                                    LOG_BRIDGE)
+                                            .sets("GDD_BROKER=redis", "GDD_REDIS_CLUSTER=true"),
+                                    "a Redis Cluster",
+                                    "GDD_REDIS_ADDRESS=127.0.0.1:6379")
+                            .then("To find services through it too, set GDD_REGISTRY=redis."),
+                    broker("mqtt", "an MQTT server", "GDD_MQTT_ADDRESS=tcp://127.0.0.1:1883"),
+                    broker("nsq", "NSQ", "GDD_NSQ_ADDRESS=127.0.0.1:4150")
+                            .then("If you run nsqlookupd, set GDD_NSQ_LOOKUPD instead."),
                     plugin("pubsub", "events through Google Cloud Pub/Sub")
                             .sets("GDD_BROKER=pubsub")
                             .suggests(

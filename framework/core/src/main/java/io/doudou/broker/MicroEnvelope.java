@@ -1,11 +1,14 @@
-package io.doudou.nats;
+package io.doudou.broker;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
+
+import io.doudou.api.Internal;
 
 import java.util.Arrays;
 
 /** Tells go-micro's envelope from other JSON: it has {@code Header}, {@code Body}, and no more. */
-final class MicroEnvelope {
+@Internal
+public final class MicroEnvelope {
 
     private static final byte[] HEADER = "\"Header\"".getBytes(US_ASCII);
     private static final byte[] BODY = "\"Body\"".getBytes(US_ASCII);
@@ -13,12 +16,12 @@ final class MicroEnvelope {
     private MicroEnvelope() {}
 
     /** Whether JSON begins as an envelope does. */
-    static boolean isPossible(byte[] json) {
+    public static boolean isPossible(byte[] json) {
         return json.length > 0 && json[0] == '{' && (has(json, 1, HEADER) || has(json, 1, BODY));
     }
 
     /** Checks only the members' names; the parser checks their values. */
-    static boolean matches(byte[] json) {
+    public static boolean matches(byte[] json) {
         if (!isPossible(json)) {
             return false;
         }

@@ -1,0 +1,11 @@
+/** Broker on NSQ. */
+module io.doudou.nsq {
+    exports io.doudou.nsq;
+
+    requires java.net.http;
+    requires transitive io.doudou.core;
+    requires transitive org.jspecify;
+
+    provides io.doudou.plugin.Plugin with
+            io.doudou.nsq.NsqBrokerPlugin;
+}
