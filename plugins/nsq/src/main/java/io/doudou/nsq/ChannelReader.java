@@ -134,27 +134,27 @@ final class ChannelReader implements AutoCloseable {
         return connection.isOpen();
     }
 
-    /** Asks for no further messages, and returns when the server knows that. */
+    /** Asks for no further messages. */
     void stop() {
-        if (isClosing) {
-            return;
-        }
         isClosing = true;
-        try {
-            connection.request(Wire.command("CLS"), timeout);
-        } catch (IOException | TimeoutException broken) {
-            connection.close();
-        } catch (InterruptedException stopped) {
-            Thread.currentThread().interrupt();
-        }
+        connection.send("RDY 0");
     }
 
-    /** Gives back all that it holds. */
+    /** Gives back all that it holds. The response to CLS shows that the server has done so. */
     @Override
     public void close() {
         stop();
         touching.close();
         held.forEach(id -> release(id, "REQ " + id + " 0"));
-        connection.finish(timeout);
+        try {
+            connection.request(Wire.command("CLS"), timeout);
+            connection.finish(timeout);
+        } catch (IOException | TimeoutException broken) {
+            // The server takes its messages back by itself.
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        } finally {
+            connection.close();
+        }
     }
 }

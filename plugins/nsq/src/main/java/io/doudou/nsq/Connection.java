@@ -108,7 +108,7 @@ final class Connection implements AutoCloseable {
                 }
             }
             wire.flush();
-            socket.shutdownOutput();
+            close();
         } catch (IOException | InterruptedException broken) {
             // The reader ends the connection, because the server may have said why.
         }
@@ -163,7 +163,7 @@ final class Connection implements AutoCloseable {
         ended.countDown();
     }
 
-    /** Closes once the server has executed all commands, or the time is over. */
+    /** Closes once all commands are written, or the time is over. */
     void finish(Duration timeout) {
         outgoing.add(END);
         try {
