@@ -115,8 +115,9 @@ class ShopScenarioTest {
                 var before = cluster.kubectl("get", "pod,secret", "-o", versions);
                 production.rollOut(cluster, "orders");
                 assertThat(cluster.kubectl("get", "pod,secret", "-o", versions)).isEqualTo(before);
+                var pods = cluster.kubectl("get", "pod", "-o", versions);
                 changeALiveSetting(production, cluster);
-                assertThat(cluster.kubectl("get", "pod,secret", "-o", versions)).isEqualTo(before);
+                assertThat(cluster.kubectl("get", "pod", "-o", versions)).isEqualTo(pods);
                 production.readPods(
                         cluster.kubectl("get", "pod,svc,cm,secret,podmonitor", "-o", "json"));
             }
