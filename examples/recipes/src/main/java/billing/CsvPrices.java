@@ -17,6 +17,7 @@ import java.io.OutputStreamWriter;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 
 /** Writes and reads the files with Apache Commons CSV. */
 record CsvPrices(List<Price> prices) implements PriceFiles {
@@ -51,6 +52,9 @@ record CsvPrices(List<Price> prices) implements PriceFiles {
         var read = new ArrayList<Price>();
         var problems = new ArrayList<Problem>();
         try (var rows = CSVParser.parse(file, format)) {
+            rows.getHeaderNames().stream()
+                    .filter(column -> !Set.of("name", "amount").contains(column))
+                    .forEach(column -> problems.add(new Problem(column, "is no known column")));
             for (var row : rows) {
                 var line = "line " + rows.getCurrentLineNumber();
                 if (!row.isConsistent()) {
@@ -58,7 +62,9 @@ record CsvPrices(List<Price> prices) implements PriceFiles {
                     continue;
                 }
                 try {
-                    read.add(PriceJson.readTexts(row.toMap()));
+                    var cells = row.toMap();
+                    cells.values().removeIf(String::isEmpty);
+                    read.add(PriceJson.readTexts(cells));
                 } catch (Fault invalid) {
                     invalid.problems()
                             .forEach(

@@ -182,6 +182,17 @@ final class CanaryRole implements Feature {
                     "GDD_CANARY is \"%s\", but the nodes have the versions %s, which all get calls"
                             .formatted(rule, present));
         }
+        var differing =
+                versions.stream()
+                        .filter(it -> it.version().equals(Canary.versionIn(rule)))
+                        .flatMap(it -> it.nodes().stream())
+                        .filter(node -> !Canary.follows(node, rule))
+                        .findFirst();
+        if (differing.isPresent()) {
+            return Optional.of(
+                    "GDD_CANARY is \"%s\" here, but not on the canary %s, whose own rule decides its calls; give it this rule, or stop it"
+                            .formatted(rule, differing.get().address()));
+        }
         return nodes.stream().allMatch(Canary::isKnownTo)
                         || ruleSince.plus(SPREADING).isAfter(Ticker.system().now())
                 ? Optional.empty()

@@ -169,6 +169,7 @@ public final class LiveSettings {
         for (var option : options) {
             if (isNamedIn(texts, option) || isNamedIn(current.texts(), option)) {
                 var value = next.get(option);
+                requireValue(option, texts, next);
                 if (option.isLive() && !value.equals(settings.get(option))) {
                     changed.add(option.key());
                 }
@@ -179,6 +180,17 @@ public final class LiveSettings {
         changed.forEach(key -> changedAt.put(key, now));
         adoptions.forEach(Runnable::run);
         return List.copyOf(changed);
+    }
+
+    /** A template that lacks a key leaves it empty, which must not bring the default back. */
+    private static <T> void requireValue(
+            Option<T> option, Map<String, String> texts, Settings next) {
+        var text = texts.get(option.key());
+        if (text != null && text.isBlank() && !option.format(next.get(option)).isBlank()) {
+            throw new IllegalArgumentException(
+                    "%s is empty in %s: give it a value, or remove it"
+                            .formatted(option.key(), ORIGIN));
+        }
     }
 
     private static boolean isNamedIn(Map<String, String> texts, Option<?> option) {

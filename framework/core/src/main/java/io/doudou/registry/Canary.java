@@ -73,6 +73,11 @@ public record Canary(int share, String tag) {
                 : Optional.empty();
     }
 
+    /** Whether a node of the rule's version announces this very rule. */
+    public static boolean follows(Node node, String rule) {
+        return mark(rule, versionIn(rule), List.of()).equals(node.metadata().get(KEY));
+    }
+
     /** Whether a node has a rule, be it a canary or not. */
     public static boolean isKnownTo(Node node) {
         return node.metadata().containsKey(KEY);

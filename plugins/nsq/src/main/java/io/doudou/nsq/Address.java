@@ -28,6 +28,15 @@ record Address(String host, int port, int httpPort) {
                                                 .formatted(text)));
     }
 
+    /** The address by which an nsqd describes itself, to nsqlookupd and at {@code /info}. */
+    static Address announcedIn(Json server) {
+        var host = server.text("broadcast_address");
+        return new Address(
+                host.contains(":") ? "[" + host + "]" : host,
+                (int) server.number("tcp_port"),
+                (int) server.number("http_port"));
+    }
+
     private static Optional<Address> parse(String text) {
         var parts = FORM.matcher(text);
         if (!parts.matches()) {

@@ -44,6 +44,7 @@ final class Nsqd implements AutoCloseable {
     private final Map<String, Recent> recent = new ConcurrentHashMap<>();
     private final ReentrantLock connecting = new ReentrantLock();
     private volatile @Nullable Connection publishing;
+    private volatile Optional<Address> announced = Optional.empty();
     private volatile boolean isClosed;
 
     private record Recent(TopicStats stats, long nanos) {}
@@ -186,6 +187,16 @@ final class Nsqd implements AutoCloseable {
         var stats = topic(topic);
         stats.ifPresent(it -> recent.put(topic, new Recent(it, ticker.nanos())));
         return stats.filter(test).isPresent();
+    }
+
+    /** The address under which nsqlookupd lists it; empty until it has responded once. */
+    Optional<Address> announced() {
+        try {
+            announced = Optional.of(Address.announcedIn(http.get("/info")));
+        } catch (Unreachable away) {
+            // The last answer holds.
+        }
+        return announced;
     }
 
     /** How many messages of each topic and channel it keeps only in memory. */

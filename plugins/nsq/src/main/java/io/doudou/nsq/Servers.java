@@ -57,7 +57,8 @@ final class Servers implements AutoCloseable {
                 PluginOptions.list(settings.get(NsqOptions.ADDRESS, PluginOptions.BROKER_ADDRESS));
         var isDefault = addresses.isEmpty() && lookupdUrls.isEmpty();
         this.configured =
-                (isDefault ? List.of("127.0.0.1") : addresses).stream().map(Address::of).toList();
+                (isDefault ? List.of("127.0.0.1") : addresses)
+                        .stream().map(Address::of).distinct().toList();
         this.lookupds =
                 lookupdUrls.stream()
                         .map(url -> new Http("nsqlookupd", url(url), settings))
@@ -144,13 +145,13 @@ final class Servers implements AutoCloseable {
             try {
                 lookupd.get("/nodes")
                         .objects("producers")
-                        .forEach(each -> found.add(address(each)));
+                        .forEach(each -> found.add(Address.announcedIn(each)));
             } catch (Unreachable away) {
                 failures.add(away);
             }
         }
         if (!found.isEmpty()) {
-            update(found);
+            update(withoutConfigured(found));
         }
         if (failures.isEmpty()) {
             lookup.recovered();
@@ -162,12 +163,14 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    private static Address address(Json producer) {
-        var host = producer.text("broadcast_address");
-        return new Address(
-                host.contains(":") ? "[" + host + "]" : host,
-                (int) producer.number("tcp_port"),
-                (int) producer.number("http_port"));
+    /** A configured server may be announced under another name, and must not count twice. */
+    private List<Address> withoutConfigured(List<Address> found) {
+        var aliases =
+                all.stream()
+                        .limit(configured.size())
+                        .flatMap(server -> server.announced().stream())
+                        .toList();
+        return found.stream().filter(each -> !aliases.contains(each)).toList();
     }
 
     private synchronized void update(List<Address> found) {

@@ -68,6 +68,17 @@ class NsqServersTest {
                 assertThat(got.take()).isEqualTo("1");
                 assertThat(first.topics()).anyMatch(topic -> topic.has("billing"));
 
+                var both =
+                        Settings.none()
+                                .with(NsqOptions.LOOKUPD, "127.0.0.1:" + http)
+                                .with(
+                                        NsqOptions.ADDRESS,
+                                        first.address().replace("127.0.0.1", "localhost"));
+                try (var workers = new Workers(Ticker.system());
+                        var servers = servers(both, workers)) {
+                    assertThat(servers.all()).as("a server with two names").hasSize(1);
+                }
+
                 try (var second = new NsqServer(announce);
                         var other = NsqServer.open(second.settings())) {
                     other.publish("orders", Message.of("2"));

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 
 /**
  * A rolling update and five incidents in the deployed shop. Each incident must raise its alert, and
- * the console must name its cause. Pictures of the console are left in {@code target/screenshots}.
+ * the console must name its cause. With the variable {@code SCREENSHOTS}, pictures of the console
+ * are left in {@code target/screenshots}.
  */
 final class Incidents {
 
@@ -244,6 +245,9 @@ final class Incidents {
     }
 
     private void picture(String name, String view) throws Exception {
+        if (System.getenv("SCREENSHOTS") == null) {
+            return;
+        }
         var file =
                 Files.createDirectories(Path.of("target/screenshots"))
                         .resolve(name + ".png")
@@ -257,7 +261,7 @@ final class Incidents {
                                 "--disable-gpu",
                                 "--no-proxy-server",
                                 "--ignore-certificate-errors",
-                                "--user-data-dir=" + folder.resolve("browser"),
+                                "--user-data-dir=" + folder.resolve(name),
                                 "--window-size=1440,1400",
                                 "--virtual-time-budget=1500",
                                 "--screenshot=" + file,

@@ -54,7 +54,12 @@ class OnceAttemptsTest {
     private List<Node> next() {
         var nodes = List.of(FIRST, SECOND, WITHOUT_ONCE);
         return attempts.narrow(
-                        new Candidates(Peers.View.EMPTY, nodes, Map.of(), Selector.roundRobin()))
+                        new Candidates(
+                                Peers.View.EMPTY,
+                                nodes,
+                                Map.of(),
+                                Selector.roundRobin(),
+                                CanarySplit.NONE))
                 .nodes();
     }
 }
