@@ -182,6 +182,8 @@ class BillingTest {
                                 "name,amount\r\nSencha,4.50\r\n ,x\r\nAssam,4,50\r\n",
                                 csv))
                 .contains("400 ", "line 3: price.name", "line 3: price.amount", "line 4");
+        assertThat(send("PUT /prices.csv", "name,amount,amuont\nTea,1,2", csv))
+                .contains("400 ", "amuont");
         assertThat(send("PUT /prices.csv", "name,amount\n\"open", csv))
                 .contains("400 ", "must be CSV");
         assertThat(prices).isEmpty();

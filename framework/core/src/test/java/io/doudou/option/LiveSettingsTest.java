@@ -73,6 +73,7 @@ class LiveSettingsTest {
 """
 SHOP_CHECKOUT=off;SHOP_LIMIT=0;  | SHOP_LIMIT is "0"
 SHOP_CHECKOUT=off;SHOP_PORT=x;   | SHOP_PORT is "x"
+SHOP_CHECKOUT=;SHOP_LIMIT=5;     | SHOP_CHECKOUT is empty
 SHOP_CHECKOUT=off;SHOP_LI;       | line 2 is not NAME=value
 SHOP_CHECKOUT=off;SHOP_LIMIT=10  | no longer ends with a line break
 ;                                | is empty

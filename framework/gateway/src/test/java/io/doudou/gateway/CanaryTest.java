@@ -112,6 +112,21 @@ class CanaryTest {
         eventually(() -> statuses(gateway, "/stock").equals(Set.of(202)));
     }
 
+    @Test
+    void aCanaryThatHasMissedItsWithdrawalIsReported() throws Exception {
+        var stable = stock("1.0", "b").start();
+        var canary = stock("2.0", "a").start();
+
+        stable.set(ApplicationOptions.CANARY, "2.0 0%");
+        eventually(() -> health(stable).contains("but not on the canary"));
+        canary.set(ApplicationOptions.CANARY, "2.0 0%");
+        eventually(() -> !health(stable).contains("but not on the canary"));
+    }
+
+    private String health(Application node) throws Exception {
+        return cluster.get(node, "/health").body();
+    }
+
     private Set<Integer> statuses(Application gateway, String path, String... headers)
             throws Exception {
         var statuses = new HashSet<Integer>();
