@@ -129,6 +129,9 @@ spec:
     metadata:
       labels:
         app: hellosvc
+      annotations:
+        # Where the Prometheus Operator runs, "doudou svc deploy" adds a PodMonitor.
+        doudou.io/scrape: "true"
     spec:
       # GDD_STOP_DELAY + GDD_GRACE_TIMEOUT + 5 s, and some more.
       terminationGracePeriodSeconds: 35

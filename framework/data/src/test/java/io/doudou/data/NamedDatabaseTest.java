@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.Map;
+
 /** A program may use several databases. */
 class NamedDatabaseTest {
 
@@ -41,8 +43,13 @@ class NamedDatabaseTest {
             assertThat(main.checks()).extracting(Check::name).containsExactly("database");
             assertThat(audit.checks()).extracting(Check::name).containsExactly("database audit");
             assertThat(audit.figures())
-                    .extracting(Figure::labels)
-                    .allSatisfy(labels -> assertThat(labels).containsEntry("database", "audit"));
+                    .allSatisfy(
+                            figure ->
+                                    assertThat(figure.labels())
+                                            .contains(
+                                                    figure.name().startsWith("hikaricp_")
+                                                            ? Map.entry("pool", "doudou-audit")
+                                                            : Map.entry("database", "audit")));
             assertThat(main.figures())
                     .extracting(Figure::labels)
                     .allSatisfy(labels -> assertThat(labels).doesNotContainKey("database"));

@@ -57,6 +57,8 @@ class CanaryTest {
                                 id,
                                 "GDD_CANARY",
                                 RULE,
+                                "GDD_MANAGE_ENABLE",
+                                "true",
                                 "GDD_BROKER",
                                 "http"));
         return app.serve(routes("stock", _ -> Response.of(version.equals("2.0") ? 202 : 201)))

@@ -70,16 +70,18 @@ class OwnPortTest {
     }
 
     @Test
-    void metricsAreThoseOfBothPorts() throws Exception {
+    void metricsAreThoseOfBothPortsWithoutProbes() throws Exception {
         shop.get("/user?id=1");
         shop.get("/health/ready");
         page("/health/ready");
+        page("/go-doudou/prometheus");
         assertThat(page("/go-doudou/prometheus").body().lines())
                 .anyMatch(line -> line.contains("path=\"/user\""))
-                .filteredOn(line -> line.matches(".*_count\\{.*path=\"/health/ready\".*"))
+                .noneMatch(line -> line.contains("/health/ready"))
+                .filteredOn(line -> line.matches(".*_count\\{.*path=\"/go-doudou/prometheus\".*"))
                 .singleElement()
                 .asString()
-                .endsWith(" 2");
+                .endsWith(" 1");
     }
 
     @ParameterizedTest

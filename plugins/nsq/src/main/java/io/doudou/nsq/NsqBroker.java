@@ -35,6 +35,7 @@ public final class NsqBroker implements Broker {
     private final Duration timeout;
     private final Set<String> plainTopics;
 
+    private final ChannelCopies copies = new ChannelCopies();
     private final Set<String> knownChannels = ConcurrentHashMap.newKeySet();
     private final Subscriptions<NsqSubscription> subscriptions = new Subscriptions<>();
 
@@ -124,6 +125,9 @@ public final class NsqBroker implements Broker {
         return context.servers()
                 .offer(
                         server -> {
+                            if (context.mayCreate() && context.servers().maySwitch()) {
+                                copies.prepare(server, topic);
+                            }
                             var suits = isSuitable.test(server);
                             if (suits) {
                                 server.publish(

@@ -153,7 +153,9 @@ final class Nsqd implements AutoCloseable {
                         .formatted(
                                 this,
                                 cause.getMessage(),
-                                hint.isEmpty() ? "; start it, or check GDD_NSQ_ADDRESS" : hint),
+                                hint.isEmpty()
+                                        ? "; start it, or check GDD_NSQ_ADDRESS or GDD_NSQ_LOOKUPD"
+                                        : hint),
                 cause);
     }
 
@@ -202,6 +204,12 @@ final class Nsqd implements AutoCloseable {
     /** How many messages of each topic and channel it keeps only in memory. */
     String memoryQueueSize() {
         return new String(http.send("GET", "/config/mem_queue_size"), UTF_8).strip();
+    }
+
+    void createChannel(String topic, String channel) {
+        http.send("POST", "/topic/create?topic=" + topic);
+        http.send("POST", "/channel/create?topic=" + topic + "&channel=" + channel);
+        recent.remove(topic);
     }
 
     void deleteChannel(String topic, String channel) {

@@ -119,6 +119,11 @@ final class Servers implements AutoCloseable {
         return false;
     }
 
+    /** Whether a publisher may ever change its server. */
+    boolean maySwitch() {
+        return configured.size() > 1 || !lookupds.isEmpty();
+    }
+
     private List<Nsqd> inOrderOfUse() {
         if (failedNanos.isEmpty()) {
             return all();

@@ -39,10 +39,14 @@ final class NsqServer implements AutoCloseable {
         process.awaitPort(port);
     }
 
-    /** Stops it as an operator does, and starts it again. */
-    void restart() throws IOException, InterruptedException {
+    /** Stops it as an operator does. */
+    void stop() throws IOException, InterruptedException {
         process.signal("TERM");
         process.awaitEnd();
+    }
+
+    void restart() throws IOException, InterruptedException {
+        stop();
         begin();
     }
 

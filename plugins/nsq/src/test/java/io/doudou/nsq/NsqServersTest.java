@@ -105,6 +105,28 @@ class NsqServersTest {
     }
 
     @Test
+    void aPublisherTakesTheQueuesAlongToTheNextServer() throws Exception {
+        try (var first = new NsqServer();
+                var second = new NsqServer();
+                var broker =
+                        NsqServer.open(
+                                first.settings()
+                                        .with(
+                                                NsqOptions.ADDRESS,
+                                                first.address() + "," + second.address()))) {
+            first.createChannel("orders", "billing");
+            second.createChannel("orders", "stock");
+            broker.publish("orders", Message.of("1"));
+
+            first.stop();
+            eventually(() -> Messaging.isPublished(broker, "orders", "2"));
+
+            eventually(() -> second.topics().getFirst().depth() == 0);
+            assertThat(second.topics().getFirst().backlog("billing")).isOne();
+        }
+    }
+
+    @Test
     void tlsAndASecretLetInOnlyWhoHasBoth(@TempDir Path folder) throws Exception {
         var own = Certificate.make(folder, "ip:127.0.0.1");
         try (var authorizer = new Authorizer(".*");

@@ -49,8 +49,16 @@ final class GalleryServiceJson {
         for (int field = object.next(); field >= 0; field = object.next()) {
             switch (field) {
                 case 0 -> name = in.string();
-                case 1 -> width = in.intValue();
-                case 2 -> wood = in.scalar(WOOD_SCALAR);
+                case 1 -> {
+                    if (!in.isAtEmptyField()) {
+                        width = in.intValue();
+                    }
+                }
+                case 2 -> {
+                    if (!in.isAtEmptyField()) {
+                        wood = in.scalar(WOOD_SCALAR);
+                    }
+                }
                 default -> throw new IllegalStateException("no field " + field);
             }
         }

@@ -3,6 +3,7 @@ package io.doudou.redis.wire;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.fault.Cancelled;
+import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.redis.option.Address;
@@ -23,7 +24,7 @@ import java.util.regex.Pattern;
 
 /**
  * Sends each command to the node of a Redis Cluster that has its key. A command is only sent again
- * when a node has said that it did not execute it. Connects at first use. Thread-safe.
+ * when a node has said that it did not execute it. Thread-safe.
  */
 final class Cluster implements AutoCloseable {
 
@@ -43,6 +44,20 @@ final class Cluster implements AutoCloseable {
         this.server = server;
         this.ticker = ticker;
         this.seed = new Redis(server.asNodes(server.addresses()), ticker);
+    }
+
+    /** Learns the other nodes at once: the configured one may be gone by the first command. */
+    void discoverInBackground() {
+        Thread.ofVirtual()
+                .name("doudou-redis-cluster")
+                .start(
+                        () -> {
+                            try {
+                                slots();
+                            } catch (ServiceException | Refusal | IllegalStateException failure) {
+                                // The first command tries again, and reports it.
+                            }
+                        });
     }
 
     /** Sends commands whose keys share a slot; others cost a further round trip. */

@@ -45,7 +45,7 @@ public final class Redis implements AutoCloseable {
     private final Deque<Idle> idle = new ArrayDeque<>();
     private volatile boolean closed;
 
-    /** Creates a client, without connecting. */
+    /** Creates a client, without waiting for a connection. */
     public Redis(Server server, Ticker ticker) {
         this.server = server;
         this.primary =
@@ -54,6 +54,9 @@ public final class Redis implements AutoCloseable {
                         .orElseGet(() -> new ListedPrimary(server));
         this.cluster = server.isCluster() ? new Cluster(server, ticker) : null;
         this.ticker = ticker;
+        if (cluster != null) {
+            cluster.discoverInBackground();
+        }
     }
 
     public Server server() {

@@ -57,6 +57,12 @@ public final class Refusal extends RuntimeException {
             return new Unreachable(
                     "the Redis Cluster at %s is moving a slot: %s".formatted(server.name(), text));
         }
+        if (server.isCluster() && code.equals("CROSSSLOT")) {
+            return new Refusal(
+                    "a Redis Cluster cannot have this name of a topic or GDD_REDIS_KEY: remove its"
+                            + " braces",
+                    code);
+        }
         if (TRANSIENT.contains(code)) {
             return new Unreachable(
                     "redis at %s is not ready: %s; %s"
