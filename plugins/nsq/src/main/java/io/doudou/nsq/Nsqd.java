@@ -71,10 +71,10 @@ final class Nsqd implements AutoCloseable {
      *
      * @throws IllegalArgumentException when the message is too large for this server
      */
-    void publish(String topic, byte[] body, Duration patience) {
+    void publish(String topic, byte[] body, Duration timeout) {
         var right = Need.right("publish", "the topic " + topic);
         try {
-            send(connection(right, patience), Wire.command("PUB " + topic, body), patience);
+            send(connection(right, timeout), Wire.command("PUB " + topic, body), timeout);
             incidents.met(right);
         } catch (Refusal refusal) {
             if (refusal.isOfSize()) {
@@ -97,24 +97,24 @@ final class Nsqd implements AutoCloseable {
     }
 
     /** One caller's short deadline is no reason to end the connection of all. */
-    private void send(Connection connection, byte[] command, Duration patience)
+    private void send(Connection connection, byte[] command, Duration timeout)
             throws IOException, InterruptedException, TimeoutException {
         try {
-            connection.request(command, patience);
+            connection.request(command, timeout);
         } catch (TimeoutException late) {
-            if (patience.compareTo(dialer.timeout()) >= 0) {
+            if (timeout.compareTo(dialer.timeout()) >= 0) {
                 connection.close();
             }
             throw late;
         }
     }
 
-    private Connection connection(Need right, Duration patience) throws InterruptedException {
+    private Connection connection(Need right, Duration timeout) throws InterruptedException {
         var known = publishing;
         if (known != null && known.isOpen()) {
             return known;
         }
-        if (!connecting.tryLock(patience.toNanos(), TimeUnit.NANOSECONDS)) {
+        if (!connecting.tryLock(timeout.toNanos(), TimeUnit.NANOSECONDS)) {
             throw new Unreachable(this + " does not respond");
         }
         try {

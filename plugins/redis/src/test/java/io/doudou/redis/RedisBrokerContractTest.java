@@ -241,6 +241,28 @@ class RedisBrokerContractTest extends BrokerContract
         }
     }
 
+    /** Redis 7.0 does not replicate how many entries a group has read. */
+    @Test
+    void aLagThatIsTooHighAfterAFailoverStopsNoPublisher() throws Exception {
+        try (var broker = open(server.settings())) {
+            var got = received(broker, "orders", BILLING.waiting(5));
+            for (int number = 0; number < 40; number++) {
+                if (number == 20) {
+                    server.execute(
+                            "XGROUP",
+                            "SETID",
+                            "doudou:topic:orders",
+                            "queue:billing",
+                            "$",
+                            "ENTRIESREAD",
+                            "1");
+                }
+                broker.publish("orders", Message.of("" + number));
+                assertThat(got.take()).isEqualTo("" + number);
+            }
+        }
+    }
+
     @Test
     void aGroupThatIsDeletedUnderItsMemberIsReported() throws Exception {
         try (var broker = open(server.settings())) {

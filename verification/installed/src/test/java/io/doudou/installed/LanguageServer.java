@@ -165,7 +165,14 @@ final class LanguageServer implements AutoCloseable {
 
     private static void add(Path file, JsonNode diagnostic, List<String> problems) {
         int severity = diagnostic.path("severity").asInt();
-        if (severity == ERROR || severity == WARNING) {
+        // The written sources of the table of types all have the same imports.
+        var isSpareImport =
+                file.toString().contains("/twins/src/")
+                        && diagnostic
+                                .path("message")
+                                .asText()
+                                .matches("The import .* is never used");
+        if (severity == ERROR || (severity == WARNING && !isSpareImport)) {
             int line = diagnostic.at("/range/start/line").asInt() + 1;
             problems.add(
                     file.getFileName() + ":" + line + " " + diagnostic.path("message").asText());

@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** A day in VS Code or Eclipse: import, edit, break the contract, press Run, and pack. */
 @Tag("system")
@@ -55,6 +56,14 @@ class LanguageServerTest {
 doudou svc contract
 mvn -q test-compile
 """;
+
+    /**
+     * The IDE also guards the constructors of these records, which are implicit and never throw.
+     */
+    private static final Pattern SPARE_GUARD =
+            Pattern.compile(
+                    "try \\{\\s+(return new (?:Echo|Events)\\.[^;]+;)\\s+} catch"
+                            + " \\(IllegalArgumentException rejected\\) \\{[^}]+}");
 
     @TempDir private Path home;
     private InstalledRelease user;
@@ -116,7 +125,9 @@ mvn -q test-compile
         var texts = new TreeMap<String, String>();
         try (var files = Files.list(shop.resolve(folder).resolve("twins/own"))) {
             for (var file : files.toList()) {
-                texts.put(file.getFileName().toString(), Files.readString(file));
+                texts.put(
+                        file.getFileName().toString(),
+                        SPARE_GUARD.matcher(Files.readString(file)).replaceAll("$1"));
             }
         }
         return texts;

@@ -152,7 +152,13 @@ class ShopScenarioTest {
                 file,
                 Files.readString(file).replace("# GDD_RATE_CALLER:", "GDD_RATE_CALLER: 999/s"));
         production.rollOut(cluster, "orders");
-        assertThat(cluster.kubectl("get", "cm", "orders-live", "-o", "jsonpath={.data.GDD_RATE_CALLER}"))
+        assertThat(
+                        cluster.kubectl(
+                                "get",
+                                "cm",
+                                "orders-live",
+                                "-o",
+                                "jsonpath={.data.GDD_RATE_CALLER}"))
                 .isEqualTo("999/s");
     }
 

@@ -10,7 +10,8 @@ final class Scripts {
      * name of the full group, and that of a queue without members whose oldest messages were
      * dropped. A full group whose members are all silent loses its limit. A topic without groups
      * keeps messages briefly, because a server that restarted without its data has lost the groups,
-     * too.
+     * too. The lag of a full group is checked, because a former replica may tell one that is far
+     * too high.
      */
     static final Script PUBLISH =
             new Script(
@@ -41,6 +42,11 @@ final class Scripts {
                         if not lag then
                           local from = '(' .. info['last-delivered-id']
                           lag = #redis.call('XRANGE', KEYS[1], from, '+', 'COUNT', room)
+                        end
+                        if room - lag - info.pending < count then
+                          local from = '(' .. info['last-delivered-id']
+                          local unread = redis.call('XRANGE', KEYS[1], from, '+', 'COUNT', 1)
+                          lag = #unread * math.min(lag, redis.call('XLEN', KEYS[1]))
                         end
                         local free = math.max(0, room - lag - info.pending)
                         if free < count and isAlive(info.name) then
