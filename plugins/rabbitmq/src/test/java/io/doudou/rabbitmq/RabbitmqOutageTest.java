@@ -252,8 +252,12 @@ class RabbitmqOutageTest {
                 var publisher = broker()) {
             var got = receivedSet(broker, "orders", SubscriptionOptions.defaults());
             server.changePassword("clerk", "another");
-            server.closeConnections("clerk");
-            eventually(() -> broker.workers().toString().contains("GDD_RABBITMQ_PASSWORD"));
+            // The server lists a connection some time after it was opened.
+            eventually(
+                    () -> {
+                        server.closeConnections("clerk");
+                        return broker.workers().toString().contains("GDD_RABBITMQ_PASSWORD");
+                    });
             publisher.publish("orders", Message.of("meanwhile"));
             server.changePassword("clerk", "right");
             eventually(() -> got.contains("meanwhile"));
