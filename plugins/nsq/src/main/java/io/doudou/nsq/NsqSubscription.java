@@ -70,7 +70,7 @@ final class NsqSubscription implements Subscription {
             boolean isPlain,
             Set<String> knownChannels) {}
 
-    /** An outage is left to the background; what only an operator can mend is thrown. */
+    /** An outage is left to the background; what only an operator can fix is thrown. */
     void start() {
         try {
             membership.join();
