@@ -146,5 +146,14 @@ other_checks() {
     else
         echo 'NOT RUN programs and data of earlier releases, which are in ../shared/released; dev/test thorough compared their names' >>"$folder/times"
     fi
-    lane 'dev/site' dev/site
+    in_turns "$(echo {1..11})" lane 'dev/site' dev/site
+}
+
+# Runs a lane only in some of CI's twelve turns, and for a release: the turns, the call of the lane.
+in_turns() {
+    if $skips_passed || [[ " $1 " == *" $(($(git rev-list --count HEAD) % 12)) "* ]]; then
+        "${@:2}"
+    else
+        echo "NOT RUN in this turn: $3" >>"$folder/times"
+    fi
 }

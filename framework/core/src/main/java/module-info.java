@@ -3,6 +3,9 @@
 module io.doudou.core {
     exports io.doudou.api;
     exports io.doudou.broker;
+    exports io.doudou.broker.micro to
+            io.doudou.nats,
+            io.doudou.nsq;
     exports io.doudou.call;
     exports io.doudou.call.limit to
             io.doudou.http.server,
@@ -81,6 +84,13 @@ module io.doudou.core {
             io.doudou.zookeeper;
     exports io.doudou.protocol;
     exports io.doudou.registry;
+    exports io.doudou.registry.canary to
+            io.doudou.app,
+            io.doudou.gateway,
+            io.doudou.http.client,
+            io.doudou.http.server,
+            io.doudou.jobs,
+            io.doudou.management;
     exports io.doudou.release to
             io.doudou.app,
             io.doudou.data,
@@ -127,6 +137,21 @@ module io.doudou.core {
     exports io.doudou.transport.relay to
             io.doudou.nats,
             io.doudou.rabbitmq;
+    exports io.doudou.warning to
+            io.doudou.data,
+            io.doudou.etcd,
+            io.doudou.gateway,
+            io.doudou.http.api,
+            io.doudou.http.client,
+            io.doudou.http.server,
+            io.doudou.kubernetes,
+            io.doudou.management,
+            io.doudou.nats,
+            io.doudou.nsq,
+            io.doudou.protobuf,
+            io.doudou.pubsub,
+            io.doudou.rabbitmq,
+            io.doudou.security;
     exports io.doudou.wellknown;
 
     requires com.fasterxml.jackson.core;

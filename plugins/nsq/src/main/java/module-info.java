@@ -1,6 +1,6 @@
 /** Broker on NSQ. */
 module io.doudou.nsq {
-    exports io.doudou.nsq;
+    exports io.doudou.nsq.option;
 
     requires java.net.http;
     requires transitive io.doudou.core;

@@ -3,7 +3,8 @@ package micro.several;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
-import io.doudou.app.Backbone;
+import io.doudou.app.TestSystem;
+import io.doudou.http.ServiceClients;
 import io.doudou.option.Settings;
 
 import micro.greeter.Greeter.HelloRequest;
@@ -27,14 +28,12 @@ class SeveralTest {
 
     @Test
     void noPortIsNeededInOneProcess() {
-        try (var backbone = Backbone.inMemory();
-                var _ = Several.serve(Application.with(Settings.none(), backbone)).start();
-                var caller = Application.with(Settings.none(), backbone)) {
-            check(caller);
+        try (var system = TestSystem.of(Several::serve)) {
+            check(system);
         }
     }
 
-    private static void check(Application caller) {
+    private static void check(ServiceClients caller) {
         var greeter = GreeterClient.of(caller);
         var farewell = FarewellClient.of(caller);
         assertThat(greeter.hello(new HelloRequest("John")).greeting()).isEqualTo("Hello John");

@@ -3,7 +3,7 @@ package micro.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
-import io.doudou.app.Backbone;
+import io.doudou.app.TestSystem;
 import io.doudou.option.Settings;
 
 import micro.Printed;
@@ -34,13 +34,10 @@ class StreamsTest {
 
     private static void callOverTransport(String... args) {
         var settings = Settings.load(args, Map.of(), Path.of(""));
-        try (var backbone = Backbone.inMemory();
-                var _ =
-                        Application.with(settings, backbone)
-                                .serve(StreamerRoutes.of(new Streams()))
-                                .start();
-                var caller = Application.with(settings, backbone)) {
-            Streams.call(StreamerClient.of(caller));
+        try (var system =
+                TestSystem.with(settings)
+                        .start(app -> app.serve(StreamerRoutes.of(new Streams())))) {
+            Streams.call(StreamerClient.of(system));
         }
     }
 

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.app.Application;
-import io.doudou.app.Backbone;
+import io.doudou.app.TestSystem;
 import io.doudou.fault.Fault;
 import io.doudou.option.Settings;
 import io.doudou.stream.Source;
@@ -27,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Calls the service of a {@code .proto} file over every protocol that it serves. */
 class DepotTest {
@@ -200,19 +201,15 @@ class DepotTest {
     }
 
     @Test
-    void recordsRoundTripOverTheInMemoryBackbone() {
-        var settings = Settings.load(new String[0], Map.of(), Path.of(""));
-        try (var shared = Backbone.inMemory();
-                var depot =
-                        Application.with(settings, shared)
-                                .serve(ParcelsRoutes.of(new Depot()))
-                                .start();
-                var caller = Application.with(settings, shared)) {
-            var parcels = ParcelsClient.of(caller.client("parcels.v1"));
+    void recordsRoundTripInATestSystem() {
+        var depot = new AtomicReference<Application>();
+        try (var system =
+                TestSystem.of(app -> depot.set(app.serve(ParcelsRoutes.of(new Depot()))))) {
+            var parcels = ParcelsClient.of(system.client("parcels.v1"));
 
             assertThat(parcels.getParcel(parcels.send(PARCEL))).isEqualTo(PARCEL);
             assertThat(all(parcels.sendMany(Source.of(List.of(PARCEL))))).hasSize(1);
-            assertThat(depot.address()).endsWith(":0");
+            assertThat(depot.get().address()).endsWith(":0");
         }
     }
 

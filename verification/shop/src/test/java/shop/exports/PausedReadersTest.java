@@ -33,6 +33,7 @@ import java.util.Map;
 
 /** Clients pause a response, as {@code curl | less} does, while it holds a database connection. */
 @Tag("system")
+@SuppressWarnings("deprecation") // Backbone
 class PausedReadersTest {
 
     private static final String HTTP = "Connection: close\r\n";

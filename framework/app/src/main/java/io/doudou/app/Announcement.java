@@ -5,13 +5,13 @@ import io.doudou.codec.JsonReader;
 import io.doudou.fault.Problems;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
-import io.doudou.registry.Canary;
 import io.doudou.registry.Endpoint;
 import io.doudou.registry.EndpointJson;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
 import io.doudou.registry.Shape;
+import io.doudou.registry.canary.Canary;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

@@ -1,7 +1,6 @@
 package io.doudou.app;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
 import io.doudou.broker.Broker;
@@ -93,7 +92,7 @@ public final class Application implements AutoCloseable, ServiceClients {
             Settings configured,
             Plugins plugins,
             Launch launch,
-            @Nullable Backbone backbone,
+            @Nullable SharedMemory memory,
             Ticker ticker) {
         this.settings = ProjectDefaults.addTo(ServerAddress.applyTo(LiveWatch.addTo(configured)));
         this.plugins = plugins;
@@ -103,17 +102,17 @@ public final class Application implements AutoCloseable, ServiceClients {
         this.observers = new Observers(plugins, settings, ticker);
         this.credentials = new CallCredentials(settings, Thread.currentThread());
         this.connections =
-                backbone == null
+                memory == null
                         ? Connections.open(
                                 settings, plugins, protocols, this::advertised, random, ticker)
-                        : Connections.onBackbone(
-                                backbone, settings, plugins, protocols, random, ticker);
+                        : Connections.inMemory(
+                                memory, settings, plugins, protocols, random, ticker);
         observers.tracing().ifPresent(connections.clients().filters()::trace);
         connections.clients().filters().limitCertificateTo(credentials::isOwnThread);
         this.lifecycle = new Lifecycle(connections.registry());
         this.host = Host.current(launch);
         this.resources = new ProgramResources(connections);
-        var mark = LoginMark.of(launch, backbone == null);
+        var mark = LoginMark.of(launch, memory == null);
         this.access = new AccessControl(plugins.optionsFor(settings), credentials, launch, mark);
         this.warmUp = new WarmUp(launch, resources, connections, plugins.managementExtensions());
         this.server =
@@ -137,7 +136,7 @@ public final class Application implements AutoCloseable, ServiceClients {
                 new OnceMethods(resources.all()),
                 new NewerCalls(),
                 observers,
-                new ManagementPages(plugins.managementExtensions(), this::view, backbone == null),
+                new ManagementPages(plugins.managementExtensions(), this::view, memory == null),
                 warmUp,
                 server,
                 canary.beforeRegistration(),
@@ -225,18 +224,24 @@ public final class Application implements AutoCloseable, ServiceClients {
      *
      * @param backbone shared by the applications; the test that creates it also closes it
      * @throws IllegalArgumentException if a setting is invalid
+     * @deprecated use {@link TestSystem}
      */
+    @Deprecated
     public static Application with(Settings settings, Backbone backbone) {
-        return open(settings, Plugins.find(), Launch.silent(settings), backbone, Ticker.system());
+        return inMemory(settings, backbone.shared());
+    }
+
+    static Application inMemory(Settings settings, SharedMemory memory) {
+        return open(settings, Plugins.find(), Launch.silent(settings), memory, Ticker.system());
     }
 
     static Application open(
             Settings settings,
             Plugins plugins,
             Launch launch,
-            @Nullable Backbone backbone,
+            @Nullable SharedMemory memory,
             Ticker ticker) {
-        var application = new Application(settings, plugins, launch, backbone, ticker);
+        var application = new Application(settings, plugins, launch, memory, ticker);
         try {
             plugins.extensions().forEach(extension -> extension.extend(application));
             return application;
@@ -392,7 +397,6 @@ public final class Application implements AutoCloseable, ServiceClients {
      *
      * @param scrape returns them in the text format 0.0.4 of Prometheus; is called for each scrape
      */
-    @Experimental
     public Application metrics(Supplier<String> scrape) {
         checkNotStarted();
         resources.addMetrics(scrape);

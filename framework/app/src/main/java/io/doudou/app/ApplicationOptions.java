@@ -3,7 +3,7 @@ package io.doudou.app;
 import io.doudou.api.Api;
 import io.doudou.http.client.Discovery;
 import io.doudou.option.Option;
-import io.doudou.registry.Canary;
+import io.doudou.registry.canary.Canary;
 
 import java.util.Arrays;
 import java.util.List;

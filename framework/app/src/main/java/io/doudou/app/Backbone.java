@@ -6,8 +6,6 @@ import io.doudou.registry.Registry;
 import io.doudou.time.Ticker;
 import io.doudou.transport.Transport;
 
-import java.util.Random;
-
 /**
  * A registry, broker and transport in memory that several applications in one process share: for
  * tests of several services together, without a port and without a network.
@@ -21,24 +19,26 @@ import java.util.Random;
  * }</pre>
  *
  * <p>The test that creates it also closes it, after the applications.
+ *
+ * @deprecated use {@link TestSystem}, which also gives each service its database and its login
  */
+@Deprecated
 @Api
 public record Backbone(Registry registry, Broker broker, Transport transport)
         implements AutoCloseable {
 
     /** A new backbone in the memory of this process. */
     public static Backbone inMemory() {
-        var ticker = Ticker.system();
-        return new Backbone(
-                Registry.inMemory(),
-                Broker.inMemory(ticker, new Random()),
-                Transport.inMemory(ticker));
+        var memory = SharedMemory.create(Ticker.system());
+        return new Backbone(memory.registry(), memory.broker(), memory.transport());
+    }
+
+    SharedMemory shared() {
+        return new SharedMemory(registry, broker, transport);
     }
 
     @Override
     public void close() {
-        broker.close();
-        transport.close();
-        registry.close();
+        shared().close();
     }
 }

@@ -92,8 +92,8 @@ record Connections(
     }
 
     /** Connects to other applications in this process. */
-    static Connections onBackbone(
-            Backbone backbone,
+    static Connections inMemory(
+            SharedMemory memory,
             Settings settings,
             Plugins plugins,
             Protocols protocols,
@@ -101,24 +101,18 @@ record Connections(
             Ticker ticker) {
         var codecs = plugins.codecs(settings);
         var callProtocols =
-                new CallProtocols("memory", Optional.of(backbone.transport()), protocols.all());
+                new CallProtocols("memory", Optional.of(memory.transport()), protocols.all());
         var engine = engine(settings);
         var clients =
                 new Clients(
-                        settings,
-                        engine,
-                        backbone.registry(),
-                        callProtocols,
-                        codecs,
-                        random,
-                        ticker);
+                        settings, engine, memory.registry(), callProtocols, codecs, random, ticker);
         return new Connections(
-                backbone.registry(),
+                memory.registry(),
                 callProtocols,
                 codecs,
                 engine,
                 clients,
-                ChosenBroker.of(backbone.broker()),
+                ChosenBroker.of(memory.broker()),
                 new BrokerLoan(settings),
                 true);
     }

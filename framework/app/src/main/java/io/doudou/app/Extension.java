@@ -1,6 +1,5 @@
 package io.doudou.app;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.option.Option;
 
@@ -29,7 +28,6 @@ public interface Extension {
      * The prefix of the names of all its {@link #options}; empty by default. A start loads the
      * options only if such a name is set.
      */
-    @Experimental
     default String optionPrefix() {
         return "";
     }

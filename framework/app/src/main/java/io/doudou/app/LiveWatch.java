@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -56,21 +58,25 @@ final class LiveWatch implements Feature {
         var live = LiveSettings.of(settings);
         launch.followLogLevel(settings);
         if (live.hasFile()) {
-            live.misspeltNames(plugins.optionsFor(settings))
-                    .forEach(it -> LOG.log(Level.WARNING, "{0}", it));
-            worker = workers.create("live-settings", () -> look(live, settings));
+            var atStart = live.mistakesAtStart(settings, plugins.optionsFor(settings));
+            worker = workers.create("live-settings", () -> look(live, settings, atStart));
             worker.start();
         }
     }
 
-    private void look(LiveSettings live, Settings settings) throws InterruptedException {
+    private void look(LiveSettings live, Settings settings, Map<String, String> atStart)
+            throws InterruptedException {
         Ticker.system().sleep(INTERVAL);
         try {
             var changed = live.update(settings, plugins::options, Ticker.system().now());
             if (!changed.isEmpty()) {
                 LOG.log(Level.INFO, "live settings have changed: {0}", String.join(", ", changed));
             }
-            var ignored = live.ignoredChanges(plugins::options);
+            var ignored = new ArrayList<>(live.ignoredChanges(plugins::options));
+            atStart.keySet().stream()
+                    .filter(live::isUnchanged)
+                    .map(atStart::get)
+                    .forEach(ignored::add);
             report(Optional.of(String.join("; ", ignored)).filter(it -> !it.isEmpty()));
         } catch (IllegalArgumentException refused) {
             report(Optional.of("the last good live settings stay: " + refused.getMessage()));

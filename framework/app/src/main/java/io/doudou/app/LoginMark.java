@@ -12,7 +12,7 @@ import java.util.Objects;
  *
  * @param loader of the program
  * @param isLaunched whether the application was created from the command line
- * @param hasPort false for one on a {@link Backbone}
+ * @param hasPort false for one in a {@link TestSystem}
  */
 record LoginMark(ClassLoader loader, boolean isLaunched, boolean hasPort) {
 

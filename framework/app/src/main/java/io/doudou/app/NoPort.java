@@ -4,7 +4,7 @@ import io.doudou.http.server.Listening;
 
 import java.time.Duration;
 
-/** A placeholder for the server of an application on a {@link Backbone}, which has no port. */
+/** A placeholder for the server of an application in a {@link TestSystem}, which has no port. */
 final class NoPort implements Listening {
 
     @Override

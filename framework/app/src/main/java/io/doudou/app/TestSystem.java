@@ -1,22 +1,17 @@
 package io.doudou.app;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
 import io.doudou.broker.LentSettings;
 import io.doudou.http.ServiceClient;
 import io.doudou.http.ServiceClients;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
-import io.doudou.registry.Registry;
 import io.doudou.system.TestDatabases;
-import io.doudou.time.Ticker;
-import io.doudou.transport.Transport;
 
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.ServiceLoader;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -38,7 +33,6 @@ import java.util.function.UnaryOperator;
  * <p>Set it up on one thread; its clients are thread-safe.
  */
 @Api
-@Experimental
 public final class TestSystem implements AutoCloseable, ServiceClients {
 
     // Names, because the options belong to doudou-data, which a program need not have.
@@ -48,7 +42,7 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
     private final Settings shared;
     private final LentSettings lent;
     private final TestWiring wiring;
-    private final Backbone backbone;
+    private final SharedMemory memory;
     private final List<Application> applications;
     private final List<Runnable> atClose = new ArrayList<>();
     private Supplier<String> databases = this::usualDatabase;
@@ -58,11 +52,7 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
         this.wiring = new TestWiring(shared);
         this.lent = new LentSettings(wiring.complete(shared));
         this.applications = wiring.applications();
-        this.backbone =
-                new Backbone(
-                        Registry.inMemory(),
-                        Broker.inMemory(wiring.clock(), new Random()),
-                        Transport.inMemory(Ticker.system()));
+        this.memory = SharedMemory.create(wiring.clock());
     }
 
     /** Starts these services in order, with default settings; see {@link #start(Consumer)}. */
@@ -133,7 +123,7 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
 
     private TestSystem open(Supplier<Settings> settings, Consumer<Application> setup) {
         try {
-            var application = Application.with(wiring.complete(settings.get()), backbone);
+            var application = Application.inMemory(wiring.complete(settings.get()), memory);
             applications.add(application);
             application.join(wiring);
             setup.accept(application);
@@ -178,7 +168,7 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
 
     /** The broker of all services, for a test that publishes events. */
     public Broker broker() {
-        return lent.lendTo(backbone.broker());
+        return lent.lendTo(memory.broker());
     }
 
     /** Stops the services, the last one first. */
@@ -186,7 +176,7 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
     public void close() {
         applications.reversed().forEach(Application::close);
         lent.close();
-        backbone.close();
+        memory.close();
         atClose.forEach(Runnable::run);
         atClose.clear();
     }

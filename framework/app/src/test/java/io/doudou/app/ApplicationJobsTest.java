@@ -27,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Jobs of applications whose clock the test moves. */
+@SuppressWarnings("deprecation") // Backbone
 class ApplicationJobsTest {
 
     private static final Schedule HOURLY = Schedule.every(Duration.ofHours(1));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** Applications of tests: on the loopback address, any free port, and without settings files. */
+@SuppressWarnings("deprecation") // Backbone
 public final class Local {
 
     private Local() {}

@@ -27,6 +27,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The tests of this module run without {@code doudou-security}. */
+@SuppressWarnings("deprecation") // Backbone
 class LoginCheckTest {
 
     private static final String MARK = "META-INF/doudou/needs-login";

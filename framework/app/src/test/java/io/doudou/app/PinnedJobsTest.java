@@ -16,6 +16,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
 /** Jobs that keep their platform threads while they wait, in a program that gets no requests. */
+@SuppressWarnings("deprecation") // Backbone
 class PinnedJobsTest {
 
     private static final int JOBS = Runtime.getRuntime().availableProcessors() + 1;

@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 final class Attempts {
 
-    private static final Logger LOG = System.getLogger(Courier.class.getName());
+    private static final Logger LOG = FailureLog.LOG;
 
     private final String topic;
     private final Receiver receiver;

@@ -4,10 +4,10 @@ import io.doudou.codec.MessageShape;
 import io.doudou.fault.Malformed;
 import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -20,7 +20,7 @@ final class CloudEventParts {
 
     private final boolean prefersData;
     private final boolean refusesAmbiguous;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
 
     CloudEventParts(ReleaseNumber defaults) {
         this.prefersData = StricterRule.INCOMPLETE_EVENTS.binds(defaults);
@@ -68,7 +68,7 @@ final class CloudEventParts {
     }
 
     private void warn(String message) {
-        if (hasWarned.compareAndSet(false, true)) {
+        if (warning.isDue()) {
             LOG.log(Level.WARNING, message);
         }
     }

@@ -18,7 +18,10 @@ import java.util.random.RandomGenerator;
  * <p>A broker passes a message in, and acknowledges it in its own system or not, depending on the
  * {@link Outcome}. The receiver runs on the same thread, within the scope of the call in which the
  * message was published.
+ *
+ * @deprecated use {@link Dispatcher}, and {@link Dispatcher.Context} for an {@link Office}
  */
+@Deprecated
 @Spi
 public final class Courier implements AutoCloseable {
 

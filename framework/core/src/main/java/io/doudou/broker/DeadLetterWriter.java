@@ -20,13 +20,13 @@ import java.util.function.Predicate;
  */
 final class DeadLetterWriter implements AutoCloseable {
 
-    private static final Logger LOG = System.getLogger(Courier.class.getName());
+    private static final Logger LOG = FailureLog.LOG;
 
     private static final Duration RETRY_MIN = Duration.ofMillis(100);
     private static final Duration RETRY_MAX = Duration.ofSeconds(1);
     private static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
-    private final Courier.Office office;
+    private final Dispatcher.Context dispatchContext;
     private final String topic;
     private final SubscriptionOptions options;
     private final DeadLetterStore store;
@@ -36,17 +36,19 @@ final class DeadLetterWriter implements AutoCloseable {
     private volatile boolean hasWarnedOfCopy;
 
     DeadLetterWriter(
-            Courier.Office office,
+            Dispatcher.Context dispatchContext,
             String topic,
             SubscriptionOptions options,
             DeadLetterStore store,
             FailureLog log) {
-        this.office = office;
+        this.dispatchContext = dispatchContext;
         this.topic = topic;
         this.options = options;
         this.store = store;
         this.log = log;
-        this.check = new Workers(office.ticker()).create("dead-letters-" + topic, this::checkAgain);
+        this.check =
+                new Workers(dispatchContext.ticker())
+                        .create("dead-letters-" + topic, this::checkAgain);
     }
 
     /** Prepares the store; while that fails, health says so and it is tried in the background. */
@@ -57,7 +59,7 @@ final class DeadLetterWriter implements AutoCloseable {
     }
 
     private void checkAgain() throws InterruptedException {
-        office.ticker().sleep(CHECK_INTERVAL);
+        dispatchContext.ticker().sleep(CHECK_INTERVAL);
         if (tryPrepare()) {
             check.close();
         }
@@ -106,7 +108,8 @@ final class DeadLetterWriter implements AutoCloseable {
     /** The added headers may exceed a limit that the message itself is within. */
     private Message add(Delivery last, String reason) {
         try {
-            var letter = DeadLetter.of(last, options.queue(), reason, office.ticker().now());
+            var letter =
+                    DeadLetter.of(last, options.queue(), reason, dispatchContext.ticker().now());
             store.add(letter);
             return letter;
         } catch (IllegalArgumentException tooLarge) {
@@ -128,7 +131,7 @@ final class DeadLetterWriter implements AutoCloseable {
             return;
         }
         try {
-            office.deadLetters().accept(DeadLetter.topic(topic), letter);
+            dispatchContext.deadLetters().accept(DeadLetter.topic(topic), letter);
         } catch (RuntimeException unpublished) {
             LOG.log(
                     hasWarnedOfCopy ? Level.DEBUG : Level.WARNING,

@@ -7,8 +7,10 @@ import io.doudou.time.Ticker;
 
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 
 /**
  * Delivers the messages of one subscription by its {@link SubscriptionOptions}, for broker
@@ -25,6 +27,7 @@ import java.util.function.Function;
  * message meanwhile.
  */
 @Spi
+@SuppressWarnings("InlineMeSuggester") // That annotation would be a new dependency.
 public final class Dispatcher implements AutoCloseable {
 
     private final String topic;
@@ -36,6 +39,15 @@ public final class Dispatcher implements AutoCloseable {
     private final NewerEvents newer;
     private final DeadLetterWriter writer;
     private final DeadLetters deadLetters;
+
+    /**
+     * The dependencies that all dispatchers of one broker share.
+     *
+     * @param deadLetters publishes a message to a topic
+     * @param random adds jitter to retry delays; must be thread-safe
+     */
+    public record Context(
+            BiConsumer<String, Message> deadLetters, Ticker ticker, RandomGenerator random) {}
 
     /** The result of a delivery. */
     public enum Result {
@@ -71,17 +83,17 @@ public final class Dispatcher implements AutoCloseable {
      * Creates a dispatcher, and {@linkplain DeadLetterStore#prepare prepares} the store. When that
      * fails, {@link #status} says so until it succeeds.
      *
-     * @param office publishes the copy of a stored dead letter to the dead-letter topic
+     * @param dispatchContext publishes the copy of a stored dead letter to the dead-letter topic
      */
     public Dispatcher(
-            Courier.Office office,
+            Context dispatchContext,
             String topic,
             Receiver receiver,
             SubscriptionOptions options,
             DeadLetterStore store) {
-        var clock = office.ticker();
+        var clock = dispatchContext.ticker();
         var failures = new FailureLog(topic, options, clock);
-        var policy = new RetryPolicy(options, clock, office.random());
+        var policy = new RetryPolicy(options, clock, dispatchContext.random());
         var usual = store instanceof MemoryDeadLetters ? Unreadable.GIVE_UP : Unreadable.HOLD;
         var newerEvents = new NewerEvents(options, usual, clock);
         this.newer = newerEvents;
@@ -102,7 +114,7 @@ public final class Dispatcher implements AutoCloseable {
                                         failures,
                                         clock));
         this.lanes = new KeyLanes(topic, options, this::deliver);
-        this.writer = new DeadLetterWriter(office, topic, options, store, failures);
+        this.writer = new DeadLetterWriter(dispatchContext, topic, options, store, failures);
         var isShared = options.deadLetterName().isPresent();
         this.deadLetters =
                 new DeadLetters(
@@ -111,7 +123,32 @@ public final class Dispatcher implements AutoCloseable {
         writer.prepare();
     }
 
-    /** The same, for plugins that were compiled against this signature. */
+    /**
+     * Creates a dispatcher from the earlier form of a context.
+     *
+     * @deprecated pass a {@link Context}
+     */
+    @Deprecated
+    public Dispatcher(
+            Courier.Office office,
+            String topic,
+            Receiver receiver,
+            SubscriptionOptions options,
+            DeadLetterStore store) {
+        this(
+                new Context(office.deadLetters(), office.ticker(), office.random()),
+                topic,
+                receiver,
+                options,
+                store);
+    }
+
+    /**
+     * The same, for plugins that were compiled against this signature.
+     *
+     * @deprecated pass a {@link Context}
+     */
+    @Deprecated
     public Dispatcher(
             Courier.Office office,
             String topic,

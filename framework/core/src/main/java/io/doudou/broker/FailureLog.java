@@ -14,7 +14,8 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /** Counts the failures of one subscription, and logs them at a bounded rate. Thread-safe. */
 final class FailureLog {
 
-    private static final Logger LOG = System.getLogger(Courier.class.getName());
+    /** The log settings of users have this name. */
+    static final Logger LOG = System.getLogger("io.doudou.broker.Courier");
 
     /** Each kind of line is logged at most once in this time. */
     private static final Duration INTERVAL = Duration.ofSeconds(30);

@@ -1,7 +1,6 @@
 package io.doudou.broker;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.option.Settings;
@@ -126,7 +125,6 @@ public final class Listeners {
      * Use it for senders that leave out their zeros, as Go's {@code omitempty} does. Those of
      * go-micro are recognized without it.
      */
-    @Experimental
     public Listeners omittedAsZero() {
         return mapped(Handler::omittingZeros);
     }
@@ -138,7 +136,6 @@ public final class Listeners {
      *
      * @throws IllegalArgumentException unless all these receivers have the same topic
      */
-    @Experimental
     public Listeners onTombstone(Typed<String> receiver) {
         var topics = handlers.stream().map(Handler::topic).distinct().toList();
         if (topics.size() != 1) {
@@ -204,7 +201,6 @@ public final class Listeners {
      *
      * @throws IllegalArgumentException when such a setting is missing
      */
-    @Experimental
     public List<Listener> list(Settings settings) {
         return SubscriptionPlan.of(List.of(this), Optional.empty(), () -> {}, false, settings);
     }

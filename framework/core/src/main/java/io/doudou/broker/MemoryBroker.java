@@ -25,7 +25,7 @@ final class MemoryBroker implements Broker, PublisherAware {
     /** How long a publisher waits for space. */
     static final Duration PUBLISH_WAIT = Duration.ofSeconds(5);
 
-    private final Courier.Office office;
+    private final Dispatcher.Context dispatchContext;
     private final MessageBudget budget = MessageBudget.ofMemory();
     private final Workers workers;
 
@@ -39,12 +39,12 @@ final class MemoryBroker implements Broker, PublisherAware {
     private volatile boolean closed;
 
     MemoryBroker(Ticker ticker, RandomGenerator random) {
-        this.office = new Courier.Office(this::enqueue, ticker, random);
+        this.dispatchContext = new Dispatcher.Context(this::enqueue, ticker, random);
         this.workers = new Workers(ticker);
     }
 
-    Courier.Office office() {
-        return office;
+    Dispatcher.Context dispatchContext() {
+        return dispatchContext;
     }
 
     @Override
@@ -52,7 +52,7 @@ final class MemoryBroker implements Broker, PublisherAware {
 
     @Override
     public Ticker clock() {
-        return office.ticker();
+        return dispatchContext.ticker();
     }
 
     String nextId() {
@@ -84,8 +84,10 @@ final class MemoryBroker implements Broker, PublisherAware {
     private void enqueue(String topic, Message message) {
         var messageQueues = topics.getOrDefault(topic, List.of());
         var end =
-                office.ticker().nanos()
-                        + CallScope.current().remaining(office.ticker(), PUBLISH_WAIT).toNanos();
+                dispatchContext.ticker().nanos()
+                        + CallScope.current()
+                                .remaining(dispatchContext.ticker(), PUBLISH_WAIT)
+                                .toNanos();
         var reserved = 0;
         try {
             while (reserved < messageQueues.size()) {
@@ -134,7 +136,7 @@ final class MemoryBroker implements Broker, PublisherAware {
                 return messageQueue;
             }
         }
-        all.add(new MessageQueue(options, budget, office.ticker()));
+        all.add(new MessageQueue(options, budget, dispatchContext.ticker()));
         topics.put(topic, List.copyOf(all));
         return all.getLast();
     }

@@ -39,7 +39,11 @@ final class MemorySubscription implements Subscription {
         this.messageQueue = messageQueue;
         this.dispatcher =
                 new Dispatcher(
-                        broker.office(), topic, receiver, options, messageQueue.deadLetters());
+                        broker.dispatchContext(),
+                        topic,
+                        receiver,
+                        options,
+                        messageQueue.deadLetters());
         this.worker =
                 broker.background()
                         .create("memory-subscription-" + topic, this::work)
@@ -132,7 +136,8 @@ final class MemorySubscription implements Subscription {
 
     /** Lets the last member process the queued messages, up to the drain timeout. */
     private void awaitDrained() {
-        try (var _ = Alarm.after(options.drain(), broker.office().ticker(), this::abandon)) {
+        try (var _ =
+                Alarm.after(options.drain(), broker.dispatchContext().ticker(), this::abandon)) {
             drained.await();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();

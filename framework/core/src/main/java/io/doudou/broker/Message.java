@@ -1,7 +1,6 @@
 package io.doudou.broker;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 import io.doudou.call.RecordedStep;
@@ -131,7 +130,6 @@ public final class Message {
     }
 
     /** Creates a {@linkplain #isTombstone tombstone} for this key. */
-    @Experimental
     public static Message tombstone(String key) {
         return of(Map.of(KEY, key, TOMBSTONE, "true"), new byte[0]);
     }
@@ -205,7 +203,6 @@ public final class Message {
      * Whether it says that its key has no value any more, as a record without a value does in
      * Kafka. It has no body, and the header {@code Message-Tombstone}.
      */
-    @Experimental
     public boolean isTombstone() {
         return body.length == 0 && header.containsKey(TOMBSTONE);
     }
@@ -282,6 +279,8 @@ public final class Message {
         var sent = MessageScopeHeaders.write(scope, copyHeaders(header));
         attribution.forEach((name, value) -> sent.putIfAbsent(name, value));
         if (isNew) {
+            // A received event that is published again has the headers of its first publisher.
+            sent.putAll(attribution);
             EventId.write(sent, body);
         }
         return new Message(sent, body, source.sent());

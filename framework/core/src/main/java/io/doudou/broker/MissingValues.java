@@ -4,11 +4,11 @@ import io.doudou.codec.MessageShape;
 import io.doudou.codec.binary.Encodings;
 import io.doudou.codec.binary.OmittedValue;
 import io.doudou.fault.Malformed;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Decides for one subscription whether a value that an event's JSON lacks is a zero. It is only for
@@ -24,8 +24,8 @@ final class MissingValues {
 
     private final boolean isDeclared;
     private final boolean isStrict;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private final AtomicBoolean hasWarnedOfOthers = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
+    private final WarnOnce warningOfOthers = new WarnOnce();
 
     /**
      * @param isDeclared whether the receiver says that its senders leave out zeros
@@ -64,7 +64,7 @@ final class MissingValues {
         if (isStrict || !mayLackAll) {
             throw new Malformed(reason);
         }
-        if (hasWarnedOfOthers.compareAndSet(false, true)) {
+        if (warningOfOthers.isDue()) {
             LOG.log(
                     Level.WARNING,
                     "{0}. Its values are read as zero or empty: if it is such an event, add its"
@@ -92,9 +92,9 @@ final class MissingValues {
 
     private byte[] withZeros(String topic, MessageShape shape, byte[] json) {
         var filled = convert(OmittedValue.DEFAULT_OR_ZERO, shape, json);
-        if (!hasWarned.get()
+        if (!warning.wasGiven()
                 && !Arrays.equals(filled, convert(OmittedValue.DEFAULT_OR_ABSENT, shape, json))
-                && hasWarned.compareAndSet(false, true)) {
+                && warning.isDue()) {
             LOG.log(
                     Level.WARNING,
                     "an event of {0} lacks a value of {1}, which is read as zero: {2}. With"

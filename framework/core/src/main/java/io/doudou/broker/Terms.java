@@ -12,6 +12,7 @@ import java.util.function.Consumer;
  * the method that brokers implement. Elsewhere write {@code SubscriptionOptions}.
  */
 @Spi
+@SuppressWarnings("InlineMeSuggester") // That annotation would be a new dependency.
 public record Terms(
         Optional<String> queue,
         int attemptsMax,
@@ -46,6 +47,12 @@ public record Terms(
                             Duration.ofSeconds(10))
                     .outage(Duration.ofMinutes(10));
 
+    /**
+     * Checks the values.
+     *
+     * @deprecated begin with {@link SubscriptionOptions#defaults}
+     */
+    @Deprecated
     public Terms {
         check(queue.map(name -> !name.isBlank()).orElse(true), "a queue needs a name", queue);
         check(attemptsMax >= 1 && attemptsMax <= ATTEMPTS_MAX, "attempts: 1 to 1000", attemptsMax);
@@ -66,7 +73,12 @@ public record Terms(
                 deadLetterName);
     }
 
-    /** Creates terms with exactly {@code attemptsMax} attempts, for one message at a time. */
+    /**
+     * Creates terms with exactly {@code attemptsMax} attempts, for one message at a time.
+     *
+     * @deprecated begin with {@link SubscriptionOptions#defaults}
+     */
+    @Deprecated
     public Terms(
             Optional<String> queue,
             int attemptsMax,

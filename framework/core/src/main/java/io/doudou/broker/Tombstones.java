@@ -1,12 +1,12 @@
 package io.doudou.broker;
 
 import io.doudou.fault.Malformed;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Keeps tombstones from the receivers of events, for which they have no value. Thread-safe. */
 final class Tombstones implements Receiver {
@@ -19,7 +19,7 @@ final class Tombstones implements Receiver {
     private final Receiver events;
     private final Optional<Listeners.Typed<String>> wanted;
     private final boolean isStrict;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
 
     private Tombstones(
             Receiver events, Optional<Listeners.Typed<String>> wanted, boolean isStrict) {
@@ -49,7 +49,7 @@ final class Tombstones implements Receiver {
             wanted.get().receive(key(delivery));
         } else if (isStrict) {
             throw new Malformed(delivery.topic() + ": the message is a tombstone; " + REMEDY);
-        } else if (hasWarned.compareAndSet(false, true)) {
+        } else if (warning.isDue()) {
             LOG.log(
                     Level.WARNING,
                     "tombstones of {0} are skipped; {1}. With doudou.defaults 0.4.0, they are dead"

@@ -1,6 +1,5 @@
 package io.doudou.call;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 
 import java.util.function.Supplier;
@@ -17,7 +16,6 @@ public interface DatabaseSpans extends SpanRecorder {
     SpanRecorder of(String database);
 
     /** Takes a connection, and records the wait for it if that is long or in vain. */
-    @Experimental
     default <C> C connect(Supplier<C> pool) {
         return pool.get();
     }

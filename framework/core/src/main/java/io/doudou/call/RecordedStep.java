@@ -1,6 +1,5 @@
 package io.doudou.call;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 
 import org.jspecify.annotations.Nullable;
@@ -38,13 +37,11 @@ public interface RecordedStep {
      * Makes this the step of a scope that the server has just made for one request, which saves
      * binding a second one. False if the scope has a step, or no place for one.
      */
-    @Experimental
     default boolean adopt(CallScope scope) {
         return MetadataWithCaller.adopt(scope.metadata(), this);
     }
 
     /** Whether its work must run in a new scope. A waiting thread pays for each frame of one. */
-    @Experimental
     default boolean needsScope() {
         return true;
     }

@@ -1,6 +1,5 @@
 package io.doudou.codec;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 
 import org.jspecify.annotations.Nullable;
@@ -130,7 +129,6 @@ public final class FieldShape {
     }
 
     /** The type of a map's keys in protobuf. In JSON they are strings. */
-    @Experimental
     public FieldKind keyKind() {
         return entry().fields().getFirst().kind();
     }
@@ -144,7 +142,6 @@ public final class FieldShape {
     }
 
     /** Whether its component or parameter has {@code @Default}. */
-    @Experimental
     public boolean hasDefault() {
         return hasDefault;
     }

@@ -3,6 +3,7 @@ package io.doudou.codec;
 import com.fasterxml.jackson.core.io.SerializedString;
 
 import io.doudou.api.Api;
+import io.doudou.warning.WarnOnce;
 
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * The names of a JSON object's fields, in the order of the record's components, for generated
@@ -43,8 +43,8 @@ public final class JsonFields {
     private final Count count;
     private final boolean ignoresCase;
 
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
-    private final AtomicBoolean hasWarnedOfCase = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
+    private final WarnOnce warningOfCase = new WarnOnce();
 
     private JsonFields(
             List<Field> fields,
@@ -187,8 +187,8 @@ public final class JsonFields {
         if (ignoresCase) {
             return onlyIndexIgnoringCase(name);
         }
-        int meant = hasWarnedOfCase.get() ? -1 : onlyIndexIgnoringCase(name);
-        if (meant >= 0 && !hasWarnedOfCase.getAndSet(true)) {
+        int meant = warningOfCase.wasGiven() ? -1 : onlyIndexIgnoringCase(name);
+        if (meant >= 0 && warningOfCase.isDue()) {
             System.getLogger(JsonFields.class.getName())
                     .log(
                             System.Logger.Level.WARNING,
@@ -409,6 +409,6 @@ public final class JsonFields {
 
     /** True only once, so that a record's lost remainder does not flood the log. */
     boolean mayWarnOfRemainder() {
-        return !hasWarned.getAndSet(true);
+        return warning.isDue();
     }
 }

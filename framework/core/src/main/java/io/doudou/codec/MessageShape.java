@@ -1,6 +1,5 @@
 package io.doudou.codec;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 
 import org.jspecify.annotations.Nullable;
@@ -90,7 +89,6 @@ public final class MessageShape {
     }
 
     /** See {@link ServiceShapes.Builder#fromJava}. */
-    @Experimental
     public boolean isFromJava() {
         return isFromJava;
     }

@@ -1,13 +1,11 @@
 package io.doudou.codec;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 
 import org.jspecify.annotations.Nullable;
 
 /** The numbers of protobuf's JSON mapping: any may be in quotes, and three are not finite. */
 @Internal
-@Experimental
 public final class ProtobufNumbers {
 
     private ProtobufNumbers() {}

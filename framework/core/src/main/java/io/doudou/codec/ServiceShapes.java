@@ -1,6 +1,5 @@
 package io.doudou.codec;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.codec.MessageShape.Form;
 
@@ -56,7 +55,6 @@ public final class ServiceShapes {
     }
 
     /** See {@link Builder#fromProto}. */
-    @Experimental
     public boolean isFromProto() {
         return isFromProto;
     }
@@ -123,7 +121,6 @@ public final class ServiceShapes {
          * Marks the service as one of a {@code .proto} file: its gRPC paths have the package, whose
          * other services may run in other programs under the same name.
          */
-        @Experimental
         public Builder fromProto() {
             isFromProto = true;
             return this;

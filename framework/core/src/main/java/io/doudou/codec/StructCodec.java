@@ -1,6 +1,5 @@
 package io.doudou.codec;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.memory.Meter;
 import io.doudou.memory.Sizes;
@@ -16,7 +15,6 @@ import java.util.Map;
 
 /** Reads and writes {@link Struct}, {@link ListValue} and {@link Value} for generated codecs. */
 @Internal
-@Experimental
 public final class StructCodec {
 
     /** Up to here, a {@code double} has every integer. */

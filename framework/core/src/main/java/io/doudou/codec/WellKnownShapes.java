@@ -1,6 +1,5 @@
 package io.doudou.codec;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 
 import java.util.Map;
@@ -14,7 +13,6 @@ import java.util.Optional;
  * field.
  */
 @Internal
-@Experimental
 public final class WellKnownShapes {
 
     public static final String PREFIX = "google.protobuf.";

@@ -1,7 +1,6 @@
 package io.doudou.fault;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 /**
  * The error codes of gRPC, and how they relate to faults. A fault's status decides its code; where
@@ -12,7 +11,6 @@ import io.doudou.api.Experimental;
  * }</pre>
  */
 @Api
-@Experimental
 public enum GrpcCode {
     CANCELLED(1, 499),
     UNKNOWN(2, 500),

@@ -20,6 +20,12 @@ import java.util.Map;
 public record Figure(String name, String help, Kind kind, Map<String, String> labels, double value)
         implements Metric {
 
+    /**
+     * Copies the labels.
+     *
+     * @deprecated use {@link Metric#gauge} or {@link Metric#counter}
+     */
+    @Deprecated
     public Figure {
         labels = Map.copyOf(labels);
     }

@@ -17,11 +17,13 @@ import java.util.Map;
 public sealed interface Metric permits Figure {
 
     /** Creates a gauge: a number that goes up and down. */
+    @SuppressWarnings("deprecation") // The one place that may call that constructor.
     static Metric gauge(String name, String help, double value) {
         return new Figure(name, help, Figure.Kind.GAUGE, Map.of(), value);
     }
 
     /** Creates a counter: a number that only grows, from 0 at the start of the process. */
+    @SuppressWarnings("deprecation") // The one place that may call that constructor.
     static Metric counter(String name, String help, double value) {
         return new Figure(name, help, Figure.Kind.COUNTER, Map.of(), value);
     }

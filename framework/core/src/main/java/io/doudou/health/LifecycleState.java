@@ -1,11 +1,9 @@
 package io.doudou.health;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 /** The state of an application. Health probes, the registry and the console all follow it. */
 @Api
-@Experimental
 public enum LifecycleState {
     /** It has yet to join its cluster, register its services or open its subscriptions. */
     STARTING,

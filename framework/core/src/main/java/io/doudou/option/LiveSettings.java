@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -169,7 +170,9 @@ public final class LiveSettings {
         for (var option : options) {
             if (isNamedIn(texts, option) || isNamedIn(current.texts(), option)) {
                 var value = next.get(option);
-                requireValue(option, texts, next);
+                if (lacksValue(option, texts, next)) {
+                    throw new IllegalArgumentException(emptiness(option));
+                }
                 if (option.isLive() && !value.equals(settings.get(option))) {
                     changed.add(option.key());
                 }
@@ -183,14 +186,14 @@ public final class LiveSettings {
     }
 
     /** A template that lacks a key leaves it empty, which must not bring the default back. */
-    private static <T> void requireValue(
+    private static <T> boolean lacksValue(
             Option<T> option, Map<String, String> texts, Settings next) {
         var text = texts.get(option.key());
-        if (text != null && text.isBlank() && !option.format(next.get(option)).isBlank()) {
-            throw new IllegalArgumentException(
-                    "%s is empty in %s: give it a value, or remove it"
-                            .formatted(option.key(), ORIGIN));
-        }
+        return text != null && text.isBlank() && !option.format(next.get(option)).isBlank();
+    }
+
+    private static String emptiness(Option<?> option) {
+        return "%s is empty in %s: give it a value, or remove it".formatted(option.key(), ORIGIN);
     }
 
     private static boolean isNamedIn(Map<String, String> texts, Option<?> option) {
@@ -236,16 +239,29 @@ public final class LiveSettings {
     }
 
     /**
-     * One sentence for each name that the file had at startup, and that resembles that of an
-     * option.
+     * The mistakes that the file had at startup, one sentence for each name: it resembles that of
+     * an option, or its value is empty. They stop no startup, which may be a restart under load.
      */
-    public List<String> misspeltNames(List<Option<?>> known) {
-        var names = known.stream().flatMap(it -> Settings.acceptedNames(it).stream()).toList();
-        return atStart.texts().keySet().stream()
-                .filter(name -> !names.contains(name) && NearestName.of(name, names).isPresent())
-                .sorted()
-                .map(name -> unknown(name, names))
-                .toList();
+    public Map<String, String> mistakesAtStart(Settings settings, List<Option<?>> known) {
+        var options = withUsed(known);
+        var names = options.stream().flatMap(it -> Settings.acceptedNames(it).stream()).toList();
+        var mistakes = new TreeMap<String, String>();
+        for (var name : atStart.texts().keySet()) {
+            if (!names.contains(name) && NearestName.of(name, names).isPresent()) {
+                mistakes.put(name, unknown(name, names));
+            }
+        }
+        for (var option : options) {
+            if (lacksValue(option, atStart.texts(), settings)) {
+                mistakes.put(option.key(), emptiness(option) + "; its default applies");
+            }
+        }
+        return mistakes;
+    }
+
+    /** Whether the file still has the text for this name that it had at startup. */
+    public boolean isUnchanged(String name) {
+        return Objects.equals(current.texts().get(name), atStart.texts().get(name));
     }
 
     private static String unknown(String name, Collection<String> known) {

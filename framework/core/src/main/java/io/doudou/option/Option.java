@@ -1,7 +1,6 @@
 package io.doudou.option;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 import org.jspecify.annotations.Nullable;
 
@@ -135,14 +134,12 @@ public final class Option<T> {
     /**
      * Lets the management pages show the value. They mask the text of a program's other options.
      */
-    @Experimental
     public Option<T> notSecret() {
         return with(
                 new OptionInfo(Secrecy.NOT_SECRET, info.otherKeys(), info.about(), info.isLive()));
     }
 
     /** Whether {@link #notSecret} was called. */
-    @Experimental
     public boolean isDeclaredNotSecret() {
         return info.secrecy() == Secrecy.NOT_SECRET;
     }

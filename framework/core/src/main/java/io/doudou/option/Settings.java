@@ -1,7 +1,6 @@
 package io.doudou.option;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.option.folder.ProgramFolder;
 import io.doudou.option.folder.RelativePaths;
 
@@ -112,7 +111,6 @@ public final class Settings {
      * @param properties of several that mean the same, the first one counts
      * @throws IllegalArgumentException for a list, or when a file cannot be read
      */
-    @Experimental
     public static Settings ofProperties(Map<String, String> properties) {
         var variables = PropertyNames.variables(properties);
         var loaded = load(new String[0], variables, Path.of(""));
@@ -123,7 +121,6 @@ public final class Settings {
     }
 
     /** Whether these settings come from {@link #ofProperties}. */
-    @Experimental
     public boolean hasProperties() {
         return properties().isPresent();
     }
@@ -143,7 +140,6 @@ public final class Settings {
      *
      * @throws IllegalArgumentException when a file cannot be read
      */
-    @Experimental
     public Settings inRun(List<String> arguments, Map<String, String> variables, Path home) {
         var properties = properties().orElseThrow();
         // Words that are no flags are for the other framework.
@@ -235,7 +231,6 @@ public final class Settings {
     }
 
     /** Returns a copy that reads the files of secrets again, to follow one that is rotated. */
-    @Experimental
     public Settings withCurrentSecrets() {
         return new Settings(sources, program, unreadable, fileWarnings, files.unread(), live);
     }
@@ -301,7 +296,6 @@ public final class Settings {
     }
 
     /** Whether any source or the program sets a name with this prefix, such as {@code GDD_MEM_}. */
-    @Experimental
     public boolean hasNameStarting(String prefix) {
         for (var source : sources(false)) {
             if (anyStarts(

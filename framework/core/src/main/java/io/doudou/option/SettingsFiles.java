@@ -1,6 +1,5 @@
 package io.doudou.option;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.option.folder.SourceRepository;
 
@@ -17,7 +16,6 @@ import java.util.TreeSet;
  * root of the repository is read. Otherwise the folder's own is, or else that of its parent.
  */
 @Internal
-@Experimental
 public final class SettingsFiles {
 
     private final Path folder;

@@ -1,6 +1,5 @@
 package io.doudou.plugin;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.option.Option;
 
@@ -31,7 +30,6 @@ public sealed interface Plugin
      * The prefix of the names of all its {@link #options}; empty by default. A start loads the
      * options only if such a name is set.
      */
-    @Experimental
     default String optionPrefix() {
         return "";
     }

@@ -1,7 +1,6 @@
 package io.doudou.protocol;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.call.HeaderList;
 import io.doudou.wellknown.Any;
@@ -24,7 +23,6 @@ import java.util.Optional;
  * }</pre>
  */
 @Api
-@Experimental
 public final class GrpcCapture {
 
     private static final ScopedValue<GrpcCapture> CURRENT = ScopedValue.newInstance();
@@ -81,7 +79,6 @@ public final class GrpcCapture {
 
     /** A response, as the protocol's client provides it. */
     @Internal
-    @Experimental
     public interface Received {
 
         HeaderList headers();

@@ -1,7 +1,6 @@
 package io.doudou.protocol;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.call.HeaderList;
 import io.doudou.wellknown.Any;
@@ -21,7 +20,6 @@ import java.util.regex.Pattern;
  * IllegalStateException}.
  */
 @Api
-@Experimental
 public final class GrpcResponse {
 
     /** For all additions together; most clients accept 8 KiB, and the status needs some. */
@@ -161,7 +159,6 @@ public final class GrpcResponse {
 
     /** The server's side of one response. */
     @Internal
-    @Experimental
     public static final class Sender {
 
         private final GrpcResponse response = new GrpcResponse();

@@ -1,6 +1,5 @@
 package io.doudou.protocol;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.call.HeaderList;
 
@@ -15,7 +14,6 @@ public interface HttpResponse {
      * them, and fail if the call does. Only for clients that {@linkplain
      * Protocol.Client#acceptsLateHeaders accept that}.
      */
-    @Experimental
     default boolean hasBegun() {
         return true;
     }

@@ -1,6 +1,5 @@
 package io.doudou.protocol;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.broker.Message;
 import io.doudou.call.HeaderList;
@@ -35,7 +34,6 @@ public interface NodeCall {
     Optional<ProcedureShape> shape();
 
     /** The package in the service's {@code .proto} file, which may be ""; empty without a file. */
-    @Experimental
     default Optional<String> protoPackage() {
         return Optional.empty();
     }
@@ -86,7 +84,6 @@ public interface NodeCall {
             String path, HeaderList headers, String contentType, UnaryOperator<byte[]> form);
 
     /** Like that {@code post}, for a form that encodes values without their JSON. */
-    @Experimental
     default HttpResponse postValues(
             String path, HeaderList headers, String contentType, Function<Value, byte[]> form) {
         return post(path, headers, contentType, json -> form.apply(Value.json(json)));

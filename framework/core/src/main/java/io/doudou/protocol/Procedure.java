@@ -1,6 +1,5 @@
 package io.doudou.protocol;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.codec.ProcedureShape;
 import io.doudou.codec.ServiceShapes;
@@ -47,7 +46,6 @@ public interface Procedure {
      * Runs a method that is called in process, apart from the response that a protocol prepares for
      * its caller.
      */
-    @Experimental
     static <R, X extends Throwable> R detached(ScopedValue.CallableOp<R, X> method) throws X {
         return GrpcResponse.Sender.without(method);
     }

@@ -1,6 +1,5 @@
 package io.doudou.protocol;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.fault.Fault;
 import io.doudou.transport.Transport;
@@ -62,13 +61,11 @@ public interface Protocol {
          * {@link NodeCall#post} may return a response that has not {@linkplain
          * HttpResponse#hasBegun begun}.
          */
-        @Experimental
         default boolean acceptsLateHeaders() {
             return false;
         }
 
         /** The fault of a call that got an HTTP error, as from a proxy; by default that error. */
-        @Experimental
         default Fault ofHttpError(Fault error) {
             return error;
         }

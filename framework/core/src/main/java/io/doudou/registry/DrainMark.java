@@ -3,10 +3,10 @@ package io.doudou.registry;
 import io.doudou.api.Internal;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Decides whether a node that wants no calls is marked as down in a registry that has a health
@@ -20,7 +20,7 @@ public final class DrainMark {
 
     private final boolean isWritten;
     private final String otherCallers;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
 
     /**
      * Reads the project's defaults.
@@ -34,7 +34,7 @@ public final class DrainMark {
 
     /** Whether this node gets the mark; warns once if the project's defaults withhold it. */
     public boolean appliesTo(Node node) {
-        if (!node.isServing() && !isWritten && !hasWarned.getAndSet(true)) {
+        if (!node.isServing() && !isWritten && warning.isDue()) {
             LOG.log(
                     Level.WARNING,
                     "{0} still call this node while it is drained or not ready; with {1} 0.4.0 they"

@@ -1,7 +1,6 @@
 package io.doudou.registry;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 import java.util.Map;
 
@@ -27,7 +26,6 @@ public record Node(String id, String address, Map<String, String> metadata) {
      * Whether it wants calls. A node that is drained or not ready has the metadata {@code
      * doudou-serving=false}, and is chosen only when no other is left.
      */
-    @Experimental
     public boolean isServing() {
         return !"false".equals(metadata.get("doudou-serving"));
     }

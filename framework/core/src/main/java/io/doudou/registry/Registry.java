@@ -1,7 +1,6 @@
 package io.doudou.registry;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.option.Settings;
 import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
@@ -83,7 +82,6 @@ public interface Registry extends AutoCloseable {
      * The reason why the other nodes do not let this process join them, such as a wrong key. The
      * application is not ready meanwhile. An outage is no rejection. Never blocks.
      */
-    @Experimental
     default Optional<String> rejection() {
         return Optional.empty();
     }
@@ -92,7 +90,6 @@ public interface Registry extends AutoCloseable {
      * Whether {@link #register} has returned, but the registry's server does not have that
      * registration yet, because it is down. Never blocks.
      */
-    @Experimental
     default boolean hasPendingRegistrations() {
         return false;
     }

@@ -1,7 +1,6 @@
 package io.doudou.registry;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,7 +56,6 @@ public record Service(
      * groups nodes by version. A node that was registered with only some of the endpoints gets the
      * names of the others as the metadata {@code doudou-lacks}.
      */
-    @Experimental
     public Service withNodesOf(List<Service> registrations) {
         var all = new ArrayList<>(endpoints);
         var names = new TreeSet<>(endpointNames());
@@ -95,7 +93,6 @@ public record Service(
      * Whether one of its nodes offers an endpoint, such as {@code Greeter.Hello}. One with {@code
      * doudou-lacks=*} offers none: its endpoints are on their way.
      */
-    @Experimental
     public boolean offers(Node node, String endpoint) {
         var lacking = List.of(node.metadata().getOrDefault(LACKS, "").split(",", -1));
         return endpoints.stream().anyMatch(each -> each.name().equals(endpoint))

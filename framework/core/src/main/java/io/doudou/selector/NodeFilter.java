@@ -1,7 +1,6 @@
 package io.doudou.selector;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.registry.Node;
 import io.doudou.registry.Service;
 
@@ -44,7 +43,6 @@ public interface NodeFilter {
      * Accepts nodes with this tag of Consul, which is the metadata {@code tag:NAME=true}. As in
      * Consul, case is ignored.
      */
-    @Experimental
     static NodeFilter tag(String name) {
         var key = "tag:" + name;
         return (version, node) ->

@@ -1,7 +1,6 @@
 package io.doudou.service;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.fault.Fault;
 
 import org.jspecify.annotations.Nullable;
@@ -169,7 +168,6 @@ public final class ExampleStore<K, V> {
      * Returns the value of a JSON Merge Patch, with a warning if it takes the place of an object
      * that it should have been merged into.
      */
-    @Experimental
     public static <T extends @Nullable Object> T replaced(
             String name, @Nullable Object stored, T value) {
         if (isObject(stored) && isObject(value) && !Objects.equals(stored, value)) {

@@ -1,7 +1,6 @@
 package io.doudou.service;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -35,6 +34,5 @@ public @interface OnWire {
      * The field's name in the {@code .proto} file, which JSON may use too; empty if it follows from
      * the JSON name.
      */
-    @Experimental
     String name() default "";
 }

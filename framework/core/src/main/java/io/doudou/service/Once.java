@@ -1,7 +1,6 @@
 package io.doudou.service;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -24,7 +23,6 @@ import java.lang.annotation.Target;
  * <p>Effects outside that database, such as calls of other services, may still happen twice.
  */
 @Api
-@Experimental
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.CLASS)

@@ -1,7 +1,6 @@
 package io.doudou.service;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -14,7 +13,6 @@ import java.lang.annotation.Target;
  * names do not determine that.
  */
 @Api
-@Experimental
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.CLASS)

@@ -1,6 +1,5 @@
 package io.doudou.time;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 
 import java.time.Duration;
@@ -14,7 +13,6 @@ import java.time.Duration;
  * only in the process that has set it.
  */
 @Internal
-@Experimental
 public final class Breakpoints {
 
     /** How long a breakpoint may last. The timeout headers of all protocols can express it. */

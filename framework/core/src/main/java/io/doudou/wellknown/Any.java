@@ -1,7 +1,6 @@
 package io.doudou.wellknown;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.service.NoOtherMembers;
 import io.doudou.service.OnWire;
 
@@ -17,7 +16,6 @@ import java.util.Arrays;
  * @param value the message in protobuf; the array is not copied
  */
 @Api
-@Experimental
 @NoOtherMembers
 @SuppressWarnings("ArrayRecordComponent") // It is compared by its content.
 public record Any(@OnWire(1) String typeUrl, @OnWire(2) byte[] value) {

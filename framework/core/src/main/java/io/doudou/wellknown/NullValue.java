@@ -1,12 +1,10 @@
 package io.doudou.wellknown;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.service.OnWire;
 
 /** {@code google.protobuf.NullValue}: the {@code null} of JSON. */
 @Api
-@Experimental
 public enum NullValue implements Value {
     @OnWire(0)
     NULL_VALUE

@@ -1,7 +1,6 @@
 package io.doudou.wellknown;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
@@ -15,7 +14,6 @@ import java.lang.annotation.Target;
  * AnyType} {@code DetailsTypes.ERROR_INFO}.
  */
 @Api
-@Experimental
 @Documented
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.CLASS)

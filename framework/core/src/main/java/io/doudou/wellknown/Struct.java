@@ -1,7 +1,6 @@
 package io.doudou.wellknown;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -9,7 +8,6 @@ import java.util.Map;
 
 /** {@code google.protobuf.Struct}: any JSON object, with its members in order. Immutable. */
 @Api
-@Experimental
 public record Struct(Map<String, Value> fields) implements Value {
 
     public Struct {

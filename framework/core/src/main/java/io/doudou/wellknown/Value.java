@@ -1,7 +1,6 @@
 package io.doudou.wellknown;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 import org.jspecify.annotations.Nullable;
 
@@ -10,7 +9,6 @@ import java.util.Map;
 
 /** {@code google.protobuf.Value}: any JSON value. Immutable. */
 @Api
-@Experimental
 public sealed interface Value
         permits NullValue, Value.OfNumber, Value.OfString, Value.OfBoolean, Struct, ListValue {
 

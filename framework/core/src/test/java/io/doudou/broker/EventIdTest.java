@@ -3,6 +3,7 @@ package io.doudou.broker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.call.CallScope;
+import io.doudou.call.Tenant;
 
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +34,22 @@ class EventIdTest {
     void earlierReleasesAreToldWhichHeadersAreMetadata() {
         var colored = Message.of("7").with("color", "red").with("X-User-Id", "ada");
         assertThat(colored.sentIn(CallScope.NONE).header("Micro-Metadata")).contains("x-user-id");
+    }
+
+    @Test
+    void anEventThatItsReceiverPublishesForAnotherTenantIsOfThatTenant() {
+        var received =
+                Tenant.of("teahouse").call(() -> Message.of("7").sentIn(CallScope.current()));
+        var bakery = Tenant.of("bakery").call(CallScope::current);
+
+        var again =
+                ScopedValue.where(Delivery.CURRENT, new Delivery("paid", received, 1))
+                        .call(() -> received.sentIn(bakery));
+
+        assertThat(again.scope().call(Tenant::current).id()).isEqualTo("bakery");
+        assertThat(received.sentIn(bakery).scope().call(Tenant::current).id())
+                .as("only passed on")
+                .isEqualTo("teahouse");
     }
 
     @Test

@@ -164,4 +164,17 @@ SHOP_CHECKOUT=off;SHOP_LIMIT=10  | no longer ends with a line break
         assertThat(settings.get(LIMIT)).isEqualTo(9);
         assertThatThrownBy(() -> live.set(settings, PORT, 1, LATER)).hasMessageContaining("live()");
     }
+
+    @Test
+    void theMistakesOfAFileOutliveARestartUntilTheyAreCorrected() throws IOException {
+        startWith(Files.writeString(file, "SHOP_LIMT=5\nSHOP_CHECKOUT=\nOF_ANOTHER_PROGRAM=1\n"));
+
+        var mistakes = live.mistakesAtStart(settings, KNOWN);
+
+        assertThat(mistakes).containsOnlyKeys("SHOP_LIMT", "SHOP_CHECKOUT");
+        assertThat(mistakes.get("SHOP_LIMT")).contains("SHOP_LIMIT");
+        assertThat(mistakes.get("SHOP_CHECKOUT")).contains("is empty", "its default applies");
+        save("SHOP_LIMT=5\nSHOP_CHECKOUT=off\n");
+        assertThat(mistakes.keySet()).filteredOn(live::isUnchanged).containsExactly("SHOP_LIMT");
+    }
 }

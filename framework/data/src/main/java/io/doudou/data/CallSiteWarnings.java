@@ -1,9 +1,9 @@
 package io.doudou.data;
 
+import io.doudou.warning.WarnOnce;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Warns of a mistake in the program once for each place that makes it. Thread-safe. */
 final class CallSiteWarnings {
@@ -12,14 +12,12 @@ final class CallSiteWarnings {
 
     private static final int PLACES_MAX = 100;
 
-    private final Set<String> given = ConcurrentHashMap.newKeySet();
+    private final WarnOnce given = new WarnOnce(PLACES_MAX);
 
     void warn(String message) {
-        if (given.size() < PLACES_MAX) {
-            var line = message + " (at " + CallSites.caller() + ")";
-            if (given.add(line)) {
-                LOG.log(Level.WARNING, line);
-            }
+        var line = message + " (at " + CallSites.caller() + ")";
+        if (given.isDue(line)) {
+            LOG.log(Level.WARNING, line);
         }
     }
 }

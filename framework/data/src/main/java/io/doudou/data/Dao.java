@@ -166,7 +166,10 @@ public abstract class Dao<R, K> {
      * @throws StaleRow if the row's version differs from the record's
      * @throws IllegalArgumentException (strict) if a skipped value other than null differs from the
      *     stored one; use {@link #updateColumns}
+     * @deprecated this cannot store null, zero or false; use {@link #updateColumns} or {@link
+     *     #updating}
      */
+    @Deprecated
     public final Optional<R> updatePresent(R row) {
         requireSingleRows("updatePresent", "update or updateColumns");
         return updates.updatePresent(row);
@@ -188,7 +191,10 @@ public abstract class Dao<R, K> {
 
     /**
      * As {@link #upsert}, but an existing row keeps the columns that {@link #updatePresent} skips.
+     *
+     * @deprecated use {@link #upsert}, or {@link #insertIfAbsent} and {@link #updateColumns}
      */
+    @Deprecated
     public final R upsertPresent(R row) {
         requireSingleRows("upsertPresent", "upsert");
         return updates.upsertPresent(row);
@@ -219,7 +225,9 @@ public abstract class Dao<R, K> {
      * skips.
      *
      * @throws IllegalArgumentException (strict) if a skipped value is not null
+     * @deprecated use {@link #updateColumnsWhere}
      */
+    @Deprecated
     public final int updatePresentWhere(Condition where, R values) {
         requireSingleRows("updatePresentWhere", "updateColumnsWhere");
         var present = updates.present(values);

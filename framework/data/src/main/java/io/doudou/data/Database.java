@@ -209,7 +209,6 @@ public final class Database implements Resource {
      * that one, and its rollback makes that one throw. Outside, a transaction that a library begins
      * is that of its thread, and DAOs and the outbox join it.
      */
-    @Experimental
     public DataSource dataSource() {
         if (dialect().engine().shiftsTimes(connections.limits()::mentions)
                 && !ZoneId.systemDefault().normalized().equals(ZoneOffset.UTC)) {
@@ -227,7 +226,6 @@ public final class Database implements Resource {
      * A DataSource on the same pool whose connections join no transaction, and whose transactions
      * no other code joins. For tools such as Flyway, which keep several open at once.
      */
-    @Experimental
     public DataSource independentDataSource() {
         return new SharedDataSource(transactions, true);
     }

@@ -2,7 +2,6 @@ package io.doudou.data;
 
 import static java.util.stream.Collectors.joining;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.data.Transaction.Isolation;
 import io.doudou.data.engine.ServerEngine;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
 
 /** Runs the framework's own statements, on which the other nodes of a service depend. */
 @Internal
-@Experimental
 public final class Housekeeping {
 
     /** How long a node that is frozen or cut off keeps its locks. */

@@ -1,7 +1,6 @@
 package io.doudou.data;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 import org.apache.ibatis.executor.BatchExecutor;
 import org.apache.ibatis.executor.Executor;
@@ -26,7 +25,6 @@ import java.sql.SQLException;
  * }</pre>
  */
 @Api
-@Experimental
 @Intercepts({
     @Signature(
             type = Executor.class,

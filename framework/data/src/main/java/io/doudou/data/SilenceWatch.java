@@ -6,6 +6,7 @@ import io.doudou.data.socket.WatchedSocket;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
+import io.doudou.warning.WarnOnce;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -23,7 +24,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 
 /*
@@ -64,7 +64,7 @@ final class SilenceWatch {
     private final Queue<Backend> orphans = new ConcurrentLinkedQueue<>();
 
     private final AtomicLong opened = new AtomicLong();
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
 
     // Used by the inquirer only.
     private int secondsSinceQuestion;
@@ -97,7 +97,7 @@ final class SilenceWatch {
                         && login.backend()
                                 .filter(it -> !it.isShared() || it.engine().seesBehindPooler())
                                 .isPresent();
-        if (!isWatched && !limits.hasReadLimit() && !hasWarned.getAndSet(true)) {
+        if (!isWatched && !limits.hasReadLimit() && warning.isDue()) {
             LOG.log(
                     Level.WARNING,
                     "with this socket factory, proxy or server, a database connection that falls"

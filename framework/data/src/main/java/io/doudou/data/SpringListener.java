@@ -1,7 +1,6 @@
 package io.doudou.data;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 import org.jspecify.annotations.Nullable;
 import org.springframework.transaction.TransactionExecution;
@@ -16,7 +15,6 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * }</pre>
  */
 @Api
-@Experimental
 @SuppressWarnings("exports") // Only programs with Spring see this class.
 public final class SpringListener implements TransactionExecutionListener {
 

@@ -1,20 +1,20 @@
 package io.doudou.data;
 
+import io.doudou.warning.WarnOnce;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Logs each warning about a table once, however many DAOs a database has. Thread-safe. */
 final class TableWarnings {
 
     private static final Logger LOG = Logs.DAO;
 
-    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private final WarnOnce logged = new WarnOnce();
 
     /** The message is remembered, so it must not contain values of a row. */
     void warn(String message) {
-        if (logged.add(message)) {
+        if (logged.isDue(message)) {
             LOG.log(Level.WARNING, message);
         }
     }

@@ -34,6 +34,7 @@ import java.util.stream.Stream;
 /** A DAO finds, changes and deletes the rows that jOOQ finds by the same condition. */
 @ParameterizedClass
 @EnumSource(names = {"H2", "SQLITE"})
+@SuppressWarnings("deprecation") // The methods that skip absent values.
 class ConditionsTest {
 
     private static final List<String> HOSTILE =

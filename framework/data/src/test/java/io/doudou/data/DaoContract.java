@@ -40,6 +40,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** The behaviour of generated DAOs, on every database. */
+@SuppressWarnings("deprecation") // The methods that skip absent values.
 abstract class DaoContract {
 
     private static final String HOSTILE =

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A write changes the row that it means, exactly as it reports, or it throws. */
+@SuppressWarnings("deprecation") // The methods that skip absent values.
 abstract class FaithfulWritesContract {
 
     @AutoClose private Database database;

@@ -22,6 +22,7 @@ import java.math.BigDecimal;
 
 /** A DAO warns when a call or a table may lose a value. */
 @Isolated("counts the lines of a logger that all tests share")
+@SuppressWarnings("deprecation") // The methods that skip absent values.
 class LossyCallsTest {
 
     @AutoClose private final LogLines log = new LogLines(Dao.class);

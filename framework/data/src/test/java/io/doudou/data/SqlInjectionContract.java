@@ -14,6 +14,7 @@ import org.junit.jupiter.params.Parameter;
 import java.util.List;
 
 /** No operation lets a database interpret a value or an identifier as SQL. */
+@SuppressWarnings("deprecation") // The methods that skip absent values.
 abstract class SqlInjectionContract {
 
     private static final List<String> HOSTILE =

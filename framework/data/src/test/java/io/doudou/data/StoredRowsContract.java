@@ -31,6 +31,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 /** The records that a DAO or a jOOQ query returns are the rows of the table, on every database. */
+@SuppressWarnings("deprecation") // The methods that skip absent values.
 abstract class StoredRowsContract {
 
     @AutoClose private Database database;

@@ -22,6 +22,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /** On every database, a DAO keeps the members of a JSON column that a newer version wrote. */
+@SuppressWarnings("deprecation") // The methods that skip absent values.
 abstract class UnknownMembersContract {
 
     @AutoClose private Database database;

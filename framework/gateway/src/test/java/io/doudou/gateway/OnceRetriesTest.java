@@ -47,6 +47,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /** Typed clients and the gateway repeat a call only among nodes that promise {@code @Once}. */
+@SuppressWarnings("deprecation") // Backbone
 class OnceRetriesTest {
 
     private static final String KEY = "Idempotency-Key";

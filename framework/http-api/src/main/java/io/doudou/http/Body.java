@@ -1,7 +1,6 @@
 package io.doudou.http;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonReader;
 import io.doudou.fault.Fault;
@@ -116,7 +115,6 @@ public sealed interface Body {
     record Stream(OptionalLong size, InputStream content) implements Body, AutoCloseable {
 
         /** The same content, which runs the action once when it is closed. */
-        @Experimental
         public Stream beforeClose(Runnable action) {
             return new Stream(size, new ObservedClose(content, action));
         }

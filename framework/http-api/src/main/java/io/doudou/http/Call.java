@@ -1,7 +1,6 @@
 package io.doudou.http;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonWriter;
 import io.doudou.codec.Scalar;
@@ -102,14 +101,12 @@ public final class Call {
     }
 
     /** Marks the call as one of a method with {@link io.doudou.service.Once}. */
-    @Experimental
     public Call once() {
         isOnce = true;
         return this;
     }
 
     /** Whether the call needs an {@code Idempotency-Key}. */
-    @Experimental
     public boolean isOnce() {
         return isOnce;
     }

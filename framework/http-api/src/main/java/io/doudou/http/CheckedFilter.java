@@ -8,6 +8,7 @@ import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.IdempotencyKey;
 import io.doudou.http.text.PathVariables;
 import io.doudou.http.text.Percent;
+import io.doudou.warning.WarnOnce;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * A filter of the program, whose changes to a request take effect or fail the request. Services and
@@ -40,14 +40,13 @@ public final class CheckedFilter implements Filter {
     private final boolean relays;
 
     // Null if a change to another route fails the request.
-    private final @Nullable AtomicBoolean hasWarned;
+    private final @Nullable WarnOnce warning;
 
-    private CheckedFilter(
-            Filter filter, Route route, boolean relays, @Nullable AtomicBoolean hasWarned) {
+    private CheckedFilter(Filter filter, Route route, boolean relays, @Nullable WarnOnce warning) {
         this.filter = filter;
         this.route = route;
         this.relays = relays;
-        this.hasWarned = hasWarned;
+        this.warning = warning;
     }
 
     /** A filter around the handler of a route. */
@@ -57,7 +56,7 @@ public final class CheckedFilter implements Filter {
 
     /** Like {@link #of}, but a verb or path of another route is passed on, with one warning. */
     public static Filter lenient(Filter filter, Route route) {
-        return new CheckedFilter(filter, route, false, new AtomicBoolean());
+        return new CheckedFilter(filter, route, false, new WarnOnce());
     }
 
     /** A filter around a route of a gateway, whose verb is {@code *} for a prefix. */
@@ -217,7 +216,7 @@ public final class CheckedFilter implements Filter {
     }
 
     private boolean toleratesOtherRoute() {
-        if (hasWarned != null && !hasWarned.getAndSet(true)) {
+        if (warning != null && warning.isDue()) {
             System.getLogger(CheckedFilter.class.getName())
                     .log(
                             System.Logger.Level.WARNING,
@@ -227,7 +226,7 @@ public final class CheckedFilter implements Filter {
                             route.method(),
                             route.path());
         }
-        return hasWarned != null;
+        return warning != null;
     }
 
     /** Null if the route does not have the path. */

@@ -1,6 +1,5 @@
 package io.doudou.http;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.broker.Receiver;
 import io.doudou.call.RecordedStep;
@@ -76,11 +75,9 @@ public interface NodeRecorder extends Tracing {
     Span beginInProcess(String service, String method);
 
     /** Notes how the nodes of a called service have changed; the registry knows why they left. */
-    @Experimental
     default void noteNodes(List<Service> before, List<Service> now, Registry registry) {}
 
     /** The step that takes the warnings outside of requests, deliveries and jobs. */
-    @Experimental
     default Optional<RecordedStep> background() {
         return Optional.empty();
     }

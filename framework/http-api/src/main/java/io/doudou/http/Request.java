@@ -1,7 +1,6 @@
 package io.doudou.http;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.http.text.CertificateMark;
 import io.doudou.http.text.HeaderSyntax;
 
@@ -58,7 +57,6 @@ public record Request(
         OTHER;
 
         /** Whether it calls a procedure by name, and carries HTTP headers in both directions. */
-        @Experimental
         public boolean isCallWithHeaders() {
             return this == GRPC;
         }

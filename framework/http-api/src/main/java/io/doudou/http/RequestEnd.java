@@ -1,6 +1,5 @@
 package io.doudou.http;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Fault;
@@ -18,7 +17,6 @@ import java.util.stream.Stream;
  * its protocol has a status of its own, as in trailers. Thread-safe.
  */
 @Internal
-@Experimental
 public final class RequestEnd {
 
     /** The status of a request whose client has left, as in nginx. No client receives it. */

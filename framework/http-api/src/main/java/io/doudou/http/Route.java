@@ -1,7 +1,6 @@
 package io.doudou.http;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 
 import org.jspecify.annotations.Nullable;
 
@@ -159,7 +158,6 @@ public record Route(
     }
 
     /** Returns a copy whose handler makes a {@link OnceCall}. For generated code. */
-    @Experimental
     public Route asOnce() {
         return withRestricted(
                 new MarkedHandler(
@@ -167,7 +165,6 @@ public record Route(
     }
 
     /** Whether its calls take effect once, as its method has {@link io.doudou.service.Once}. */
-    @Experimental
     public boolean isOnce() {
         return unrestricted() instanceof MarkedHandler marked && marked.isOnce();
     }

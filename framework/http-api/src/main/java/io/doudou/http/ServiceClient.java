@@ -1,7 +1,6 @@
 package io.doudou.http;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.codec.JsonCodec;
 import io.doudou.fault.Unknown;
 import io.doudou.http.text.ContentCharset;
@@ -71,7 +70,6 @@ public interface ServiceClient {
      *
      * @throws IllegalArgumentException unless the timeout is longer than 0, and at most 365 days
      */
-    @Experimental
     default ServiceClient withTimeout(Duration timeout) {
         throw new UnsupportedOperationException(getClass().getName() + " has no timeouts");
     }
@@ -80,7 +78,6 @@ public interface ServiceClient {
      * Returns a copy whose calls throw {@link io.doudou.fault.Unreachable} at once while the
      * circuit breakers of all nodes are open. Other clients send such calls anyway.
      */
-    @Experimental
     default ServiceClient failFast() {
         throw new UnsupportedOperationException(getClass().getName() + " has no circuit breakers");
     }
@@ -90,7 +87,6 @@ public interface ServiceClient {
      * io.doudou.service.Idempotent}. Use it for methods that you know to be safe to run twice,
      * although their interface or {@code .proto} file does not say so.
      */
-    @Experimental
     default ServiceClient idempotent() {
         throw new UnsupportedOperationException(getClass().getName() + " makes no retries");
     }
@@ -101,7 +97,6 @@ public interface ServiceClient {
      *
      * @throws IllegalArgumentException unless the key has 1 to 255 printable ASCII characters
      */
-    @Experimental
     default ServiceClient withIdempotencyKey(String key) {
         throw new UnsupportedOperationException(getClass().getName() + " sends no keys");
     }

@@ -1,6 +1,5 @@
 package io.doudou.http;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.broker.StoredQueue;
 import io.doudou.broker.Subscription;
@@ -78,7 +77,6 @@ public interface Surface {
     record Subscribed(Subscription subscription, Optional<String> queue, boolean isShared) {}
 
     /** Runs the critical health checks of an application. */
-    @Experimental
     @FunctionalInterface
     interface CriticalChecks {
 
@@ -110,19 +108,16 @@ public interface Surface {
         boolean ready();
 
         /** The state of the application. */
-        @Experimental
         default LifecycleState state() {
             return ready() ? LifecycleState.READY : LifecycleState.DRAINING;
         }
 
         /** Explains the state to an operator; empty when it is ready. */
-        @Experimental
         default Optional<String> whyNotReady() {
             return Optional.empty();
         }
 
         /** Whether the stop has begun, which an operator's drain does not imply. */
-        @Experimental
         default boolean isStopping() {
             return !ready();
         }
@@ -132,13 +127,11 @@ public interface Surface {
          *
          * @return false if the registry could not be told yet
          */
-        @Experimental
         default boolean drain(boolean isDrained) {
             throw new UnsupportedOperationException("this application cannot be drained");
         }
 
         /** Makes the node's entry in the registry follow these checks. Called while mounting. */
-        @Experimental
         default void follow(CriticalChecks checks) {}
 
         /**
@@ -146,11 +139,9 @@ public interface Surface {
          *
          * @param report gets the address of the management pages on this machine
          */
-        @Experimental
         default void reportAtStart(Consumer<String> report) {}
 
         /** The recorder of the console; empty if nothing is recorded. */
-        @Experimental
         default Optional<NodeRecorder> recording() {
             return Optional.empty();
         }
@@ -175,7 +166,6 @@ public interface Surface {
         }
 
         /** The sources of more metrics, in the text format of Prometheus. */
-        @Experimental
         default List<Supplier<String>> libraryMetrics() {
             return List.of();
         }
@@ -196,7 +186,6 @@ public interface Surface {
         }
 
         /** Whether the broker may keep messages in queues without members that it cannot list. */
-        @Experimental
         default boolean hidesAbandonedQueues() {
             return false;
         }

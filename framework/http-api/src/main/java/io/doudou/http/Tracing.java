@@ -1,6 +1,5 @@
 package io.doudou.http;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.broker.Delivery;
 import io.doudou.call.SpanRecorder;
@@ -70,7 +69,6 @@ public interface Tracing {
         void answered(int status);
 
         /** Records that the response is the stored one of an earlier call with the same key. */
-        @Experimental
         default void replayed() {}
 
         /** Records a failure; only the first one counts. */

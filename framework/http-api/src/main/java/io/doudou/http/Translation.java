@@ -2,6 +2,7 @@ package io.doudou.http;
 
 import io.doudou.fault.Fault;
 import io.doudou.fault.Problem;
+import io.doudou.http.language.MessageBundles;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,6 @@
 package io.doudou.client;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.http.CallFilter;
 import io.doudou.http.ServiceClient;
 import io.doudou.http.ServiceClients;
@@ -35,7 +34,6 @@ import java.util.function.Function;
  * }</pre>
  */
 @Api
-@Experimental
 public final class RemoteServices implements ServiceClients, AutoCloseable {
 
     private static final Logger LOG = System.getLogger(RemoteServices.class.getName());

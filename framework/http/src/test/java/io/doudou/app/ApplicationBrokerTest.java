@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 /** An application returns its broker itself, and publishers still find the settings. */
+@SuppressWarnings("deprecation") // Backbone
 class ApplicationBrokerTest {
 
     @AutoClose private final Backbone backbone = Backbone.inMemory();

@@ -52,6 +52,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A call must behave the same whether the service is in the same process or in another. */
+@SuppressWarnings("deprecation") // Backbone
 class ApplicationTest {
 
     @AutoClose private static final Opened OPENED = new Opened();

@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The services of one {@code .proto} package run in different programs, each as node 1. */
+@SuppressWarnings("deprecation") // Backbone
 class SplitPackageTest {
 
     private interface Cart {}

@@ -57,6 +57,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Tests how timeouts and shutdown end a stream, and what each side sees. Most tests wait. */
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(60)
+@SuppressWarnings("deprecation") // Backbone
 class StreamEndsTest {
 
     private static final Duration LIMIT = Duration.ofMillis(200);

@@ -50,6 +50,7 @@ import java.util.stream.IntStream;
 
 /** Streams in both directions must be the same within a process and through a socket. */
 @Timeout(60)
+@SuppressWarnings("deprecation") // Backbone
 class StreamedCallsTest {
 
     private static final LinkedBlockingQueue<String> CLOSED = new LinkedBlockingQueue<>();

@@ -1,10 +1,10 @@
 package io.doudou.jobs;
 
 import io.doudou.fault.ServiceException;
-import io.doudou.registry.Canary;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
+import io.doudou.registry.canary.Canary;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

@@ -5,9 +5,9 @@ import io.doudou.http.Request;
 import io.doudou.management.console.ErrorTexts;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger.Level;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Decides who reads the error texts of {@code /health} and of the list of queues, which may quote
@@ -17,7 +17,7 @@ final class ErrorExposure {
 
     private final boolean hasLogin;
     private final boolean hides;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
 
     ErrorExposure(Settings settings) {
         this.hasLogin = ManagementOptions.hasLogin(settings);
@@ -32,7 +32,7 @@ final class ErrorExposure {
         if (hides) {
             return shown;
         }
-        if (!shown.equals(page) && !hasWarned.getAndSet(true)) {
+        if (!shown.equals(page) && warning.isDue()) {
             System.getLogger(Management.class.getName())
                     .log(
                             Level.WARNING,

@@ -1,5 +1,7 @@
 package io.doudou.management;
 
+import io.doudou.warning.WarnOnce;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.ArrayList;
@@ -7,7 +9,6 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -21,7 +22,7 @@ final class LibraryMetrics {
     private static final String PREFIX = "app_";
 
     private final List<Supplier<String>> sources;
-    private final Set<String> reported = ConcurrentHashMap.newKeySet();
+    private final WarnOnce reported = new WarnOnce();
 
     LibraryMetrics(List<Supplier<String>> sources) {
         this.sources = sources;
@@ -84,7 +85,7 @@ final class LibraryMetrics {
         while (isIn(renamed, taken) || isIn(renamed, wanted)) {
             renamed = renamed.prefixed(PREFIX);
         }
-        if (reported.add(renamed.name())) {
+        if (reported.isDue(renamed.name())) {
             LOG.log(
                     Level.WARNING,
                     "the metric {0} of app.metrics(...) is served as {1}, because its name is"

@@ -3,7 +3,7 @@ package io.doudou.management;
 import io.doudou.http.Filter;
 import io.doudou.http.Route;
 import io.doudou.http.Surface;
-import io.doudou.http.UnroutedFilter;
+import io.doudou.http.unrouted.UnroutedFilter;
 
 import java.util.List;
 import java.util.Set;

@@ -12,6 +12,7 @@ import io.doudou.http.Response;
 import io.doudou.option.Settings;
 import io.doudou.security.LoginAttempts.Attempt;
 import io.doudou.time.Ticker;
+import io.doudou.warning.WarnOnce;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -22,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 
 /** Leads browsers through login and logout, and identifies users by their cookies. Thread-safe. */
@@ -45,7 +45,7 @@ final class BrowserSessions {
     private final SessionRefresher refresher;
     private final SameSite sites;
     private final String afterLogout;
-    private final AtomicBoolean hasWarnedOfLogout = new AtomicBoolean();
+    private final WarnOnce warningOfLogout = new WarnOnce();
 
     BrowserSessions(Settings settings, Issuer issuer, Ticker ticker) {
         var random = new SecureRandom();
@@ -202,7 +202,7 @@ final class BrowserSessions {
 
     private void revoke(Session session) {
         try {
-            if (!flow.revoke(session) && !hasWarnedOfLogout.getAndSet(true)) {
+            if (!flow.revoke(session) && warningOfLogout.isDue()) {
                 LOG.log(
                         Level.WARNING,
                         "a logout holds only on this node, because the issuer gave no refresh token"

@@ -2,12 +2,12 @@ package io.doudou.security;
 
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Reads the roles of a token, and keeps its groups from counting as roles unless a setting names
@@ -26,7 +26,7 @@ final class GroupRoles {
     private final ClaimsReader withoutGroups;
     private final boolean isChosen;
     private final boolean binds;
-    private final AtomicBoolean hasReported = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
 
     GroupRoles(Settings settings) {
         this.all = ClaimsReader.of(settings);
@@ -43,7 +43,7 @@ final class GroupRoles {
             return roles;
         }
         var granted = withoutGroups.roles(claims);
-        if (granted.size() < roles.size() && !hasReported.getAndSet(true)) {
+        if (granted.size() < roles.size() && warning.isDue()) {
             report();
         }
         return binds ? granted : roles;

@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** Access rules hold in every protocol, and the caller is propagated to other services. */
+@SuppressWarnings("deprecation") // Backbone
 class ProtocolsTest {
 
     @AutoClose private final Services services = new Services();

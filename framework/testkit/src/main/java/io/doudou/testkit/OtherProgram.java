@@ -1,6 +1,5 @@
 package io.doudou.testkit;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.registry.Node;
 
@@ -12,7 +11,6 @@ import java.util.Set;
  * server's other users do. {@link RegistryContract} checks that both sides mean the same.
  */
 @Spi
-@Experimental
 public interface OtherProgram {
 
     /** What an entry can say, and how a {@link Node} says it. */

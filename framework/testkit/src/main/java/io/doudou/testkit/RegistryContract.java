@@ -9,7 +9,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Spi;
 import io.doudou.registry.Endpoint;
 import io.doudou.registry.Node;
@@ -125,7 +124,6 @@ public abstract class RegistryContract {
     }
 
     /** Another user of the server that {@link #open} has prepared; none when not overridden. */
-    @Experimental
     protected Optional<OtherProgram> otherProgram() {
         return Optional.empty();
     }

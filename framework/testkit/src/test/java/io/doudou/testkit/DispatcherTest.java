@@ -39,6 +39,7 @@ import java.util.stream.IntStream;
 
 /** Retries, dead letters and the order of keys, on a clock that the delivering thread moves. */
 @Timeout(120)
+@SuppressWarnings("deprecation") // Courier
 class DispatcherTest {
 
     private static final SubscriptionOptions BILLING = SubscriptionOptions.queue("billing");
@@ -233,8 +234,8 @@ class DispatcherTest {
 
     private Dispatcher dispatcher(SubscriptionOptions options, Receiver receiver) {
         ticker.owner = Thread.currentThread();
-        var office = new Courier.Office((_, _) -> {}, ticker, new Random(1));
-        return new Dispatcher(office, "invoices", receiver, options, store);
+        var dispatchContext = new Dispatcher.Context((_, _) -> {}, ticker, new Random(1));
+        return new Dispatcher(dispatchContext, "invoices", receiver, options, store);
     }
 
     /** Time passes at once when the test's thread sleeps; other threads sleep until interrupted. */

@@ -5,6 +5,7 @@ import io.doudou.registry.LeasedRegistry;
 import io.doudou.registry.MicroForm;
 import io.doudou.registry.MicroJson;
 import io.doudou.registry.Service;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -15,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
@@ -34,7 +34,7 @@ final class WatchedKeys implements LeasedRegistry.Reader {
     private static final Logger LOG = System.getLogger(WatchedKeys.class.getName());
 
     private final EtcdGateway gateway;
-    private final AtomicBoolean hasReported = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
 
     WatchedKeys(EtcdGateway gateway) {
         this.gateway = gateway;
@@ -115,7 +115,7 @@ final class WatchedKeys implements LeasedRegistry.Reader {
         if (GoDoudouKeys.hasSuffix(name)) {
             throw refused;
         }
-        if (!hasReported.getAndSet(true)) {
+        if (warning.isDue()) {
             LOG.log(
                     Level.INFO,
                     "{0} has no node; if it is a service of go-doudou: {1}",

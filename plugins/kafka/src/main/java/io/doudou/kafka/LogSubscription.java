@@ -1,6 +1,5 @@
 package io.doudou.kafka;
 
-import io.doudou.broker.Courier;
 import io.doudou.broker.DeadLetters;
 import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Dispatcher.Result;
@@ -79,9 +78,11 @@ final class LogSubscription implements Subscription {
                                 cluster, topic, options, backlog, marks, this::endDeliveries);
         this.reader = new LogReader(cluster, topic, options, backlog, position, this::end);
         begin();
-        var office = new Courier.Office(store::copy, cluster.ticker(), cluster.random());
+        var dispatchContext =
+                new Dispatcher.Context(store::copy, cluster.ticker(), cluster.random());
         this.dispatcher =
-                new Dispatcher(office, topic, new RecordReceiver(receiver), options, store);
+                new Dispatcher(
+                        dispatchContext, topic, new RecordReceiver(receiver), options, store);
     }
 
     private void begin() {

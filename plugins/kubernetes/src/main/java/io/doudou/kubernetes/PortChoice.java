@@ -2,13 +2,12 @@ package io.doudou.kubernetes;
 
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 
 /** Chooses the port at which the pods of a service are called, and its scheme. Not thread-safe. */
 final class PortChoice {
@@ -17,7 +16,7 @@ final class PortChoice {
 
     private final String wanted;
     private final boolean isNameEnoughForTls;
-    private final Set<String> warned = new HashSet<>();
+    private final WarnOnce warned = new WarnOnce();
 
     PortChoice(Settings settings) {
         this.wanted = settings.get(KubernetesOptions.PORT);
@@ -69,7 +68,7 @@ final class PortChoice {
     }
 
     private void warnOnce(String message) {
-        if (warned.add(message)) {
+        if (warned.isDue(message)) {
             LOG.log(Level.WARNING, "{0}", message);
         }
     }

@@ -67,14 +67,14 @@ final class Deliveries {
             Receiver receiver,
             SubscriptionOptions options,
             RetainedDeadLetters store) {
-        var office = broker.office();
+        var dispatchContext = broker.dispatchContext();
         var bounded = options.waiting(Math.min(options.waitingMax(), WAITING_MAX));
         var guarded = DeadLetter.isTopic(topic) ? receiver : withoutStandIns(receiver);
         this.broker = broker;
         this.requeueTopic = requeueTopic;
         this.store = store;
-        this.ticker = office.ticker();
-        this.dispatchers = () -> new Dispatcher(office, topic, guarded, bounded, store);
+        this.ticker = dispatchContext.ticker();
+        this.dispatchers = () -> new Dispatcher(dispatchContext, topic, guarded, bounded, store);
         this.dispatcher = dispatchers.get();
     }
 

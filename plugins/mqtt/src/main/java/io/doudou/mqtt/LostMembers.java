@@ -63,7 +63,7 @@ final class LostMembers implements AutoCloseable {
         this.queue = queue;
         this.ownId = ownId;
         this.takeOver = takeOver;
-        this.ticker = broker.office().ticker();
+        this.ticker = broker.dispatchContext().ticker();
         this.requeuing =
                 broker.background().create("mqtt-lost-members-" + queue.topic(), this::requeue);
     }

@@ -3,7 +3,7 @@ package io.doudou.mqtt;
 import io.doudou.api.Api;
 import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
-import io.doudou.broker.Courier;
+import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Handover;
 import io.doudou.broker.Incidents;
 import io.doudou.broker.Message;
@@ -44,7 +44,7 @@ public final class MqttBroker implements Broker {
     private final Workers workers;
     private final MqttConnection publishing;
     private final AbsentMembers absentMembers;
-    private final Courier.Office office;
+    private final Dispatcher.Context dispatchContext;
     private final Incidents incidents;
     private final MissingRights missingRights;
     private final Subscriptions<SessionSubscription> subscriptions = new Subscriptions<>();
@@ -79,7 +79,7 @@ public final class MqttBroker implements Broker {
         this.publishing =
                 new MqttConnection(
                         settings, id, Duration.ZERO, "", WAITING_MAX, absentMembers, ticker);
-        this.office = new Courier.Office(this::send, ticker, random);
+        this.dispatchContext = new Dispatcher.Context(this::send, ticker, random);
     }
 
     String newId() {
@@ -212,8 +212,8 @@ public final class MqttBroker implements Broker {
         return settings;
     }
 
-    Courier.Office office() {
-        return office;
+    Dispatcher.Context dispatchContext() {
+        return dispatchContext;
     }
 
     Workers background() {

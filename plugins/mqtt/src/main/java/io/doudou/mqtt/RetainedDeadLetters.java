@@ -80,8 +80,8 @@ final class RetainedDeadLetters implements DeadLetterStore {
         this.root =
                 options.deadLetterName()
                         .orElse("doudou/dead/" + queue + "/" + QueueTopics.level(topic));
-        this.ticker = broker.office().ticker();
-        this.random = broker.office().random();
+        this.ticker = broker.dispatchContext().ticker();
+        this.random = broker.dispatchContext().random();
     }
 
     /** Tries the right on a connection of its own, because Mosquitto closes one that it refuses. */

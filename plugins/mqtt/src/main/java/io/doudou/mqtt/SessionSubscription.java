@@ -94,7 +94,7 @@ final class SessionSubscription implements Subscription, MqttConnection.Listener
         this.broker = broker;
         this.topic = topic;
         this.options = options;
-        this.ticker = broker.office().ticker();
+        this.ticker = broker.dispatchContext().ticker();
         this.arrivals = new WaitingMessages(broker.budget());
         this.endMark = endMark(id);
         this.timeout = settings.get(MqttOptions.TIMEOUT);

@@ -7,6 +7,7 @@ import io.doudou.option.Settings;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
+import io.doudou.testkit.silence.SilentRelay;
 import io.doudou.time.Ticker;
 
 import java.io.IOException;
@@ -106,5 +107,10 @@ final class MosquittoServer implements AutoCloseable {
     @Override
     public void close() {
         process.close();
+    }
+
+    /** The settings of a client that reaches the server through this relay. */
+    static Settings through(SilentRelay relay) {
+        return Settings.none().with(MqttOptions.ADDRESS, relay.address());
     }
 }

@@ -9,6 +9,7 @@ import io.doudou.broker.Subscription;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.testkit.BrokerContract;
 import io.doudou.testkit.BrokerOperator;
+import io.doudou.testkit.silence.SilentRelay;
 import io.doudou.time.Ticker;
 
 import org.eclipse.paho.mqttv5.client.MqttClient;
@@ -37,7 +38,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 class MqttBrokerContractTest extends BrokerContract implements BrokerOperator.Outages {
 
     @AutoClose private static MosquittoServer server;
-    @AutoClose private Cable cable;
+    @AutoClose private SilentRelay relay;
 
     @BeforeAll
     static void startServer() throws Exception {
@@ -85,14 +86,14 @@ class MqttBrokerContractTest extends BrokerContract implements BrokerOperator.Ou
 
     @Override
     public Broker openCutOff() throws IOException {
-        cable = new Cable(server.port());
-        cable.refuse(true);
-        return MosquittoServer.open(cable.settings());
+        relay = new SilentRelay(server.port());
+        relay.refuse(true);
+        return MosquittoServer.open(MosquittoServer.through(relay));
     }
 
     @Override
     public void reconnect() {
-        cable.refuse(false);
+        relay.refuse(false);
     }
 
     @Test

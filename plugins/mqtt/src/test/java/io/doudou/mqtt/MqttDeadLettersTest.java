@@ -11,6 +11,7 @@ import io.doudou.broker.Delivery;
 import io.doudou.broker.Message;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.fault.Malformed;
+import io.doudou.testkit.silence.SilentRelay;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Tag;
@@ -129,15 +130,15 @@ class MqttDeadLettersTest {
     @Test
     void theMessagesBehindOneThatCrashedAMemberAreHandledAlsoAtThePacketLimit() throws Exception {
         try (var server = MosquittoServer.start("allow_anonymous true", "max_packet_size 20000");
-                var cable = new Cable(server.port());
-                var crashing = open(cable.settings());
+                var relay = new SilentRelay(server.port());
+                var crashing = open(MosquittoServer.through(relay));
                 var next = open(server.settings())) {
             var arePublished = new CountDownLatch(1);
             crashing.subscribe(
                     "orders",
                     _ -> {
                         arePublished.await();
-                        cable.unplug();
+                        relay.unplug();
                         new CountDownLatch(1).await();
                     },
                     BILLING.drain(Duration.ZERO));

@@ -46,15 +46,15 @@ class MqttLossTest {
     void theNextMemberOfAQueueGetsTheMessagesOfOneThatWasKilled() throws Exception {
         var never = new CountDownLatch(1);
         try (var server = MosquittoServer.start("allow_anonymous true");
-                var cable = new Cable(server.port());
-                var killed = open(cable.settings());
+                var relay = new SilentRelay(server.port());
+                var killed = open(MosquittoServer.through(relay));
                 var publisher = open(server.settings())) {
             killed.subscribe(
                     "orders",
                     _ -> never.await(),
                     SubscriptionOptions.queue("a").drain(Duration.ofMillis(1)));
             publish(publisher, 20);
-            cable.unplug();
+            relay.unplug();
             publish(publisher, 40);
             try (var restarted = open(server.settings())) {
                 restarted.subscribe(
@@ -101,8 +101,8 @@ class MqttLossTest {
     @Test
     void nothingIsLostWhenConnectionsAreCutAndTheServerIsRestarted() throws Exception {
         try (var server = MosquittoServer.start("allow_anonymous true", "persistence true");
-                var cable = new Cable(server.port());
-                var broker = open(cable.settings());
+                var relay = new SilentRelay(server.port());
+                var broker = open(MosquittoServer.through(relay));
                 var publisher = open(server.settings())) {
             for (int member = 0; member < 2; member++) {
                 broker.subscribe(
@@ -118,7 +118,7 @@ class MqttLossTest {
             for (int cuts = 1; cuts <= 3; cuts++) {
                 var some = 300 * cuts;
                 eventually(TIMEOUT, () -> accepted.size() > some);
-                cable.cut();
+                relay.cut();
             }
             eventually(TIMEOUT, () -> accepted.size() > 1500);
             server.stop();
@@ -238,12 +238,12 @@ class MqttLossTest {
     @Test
     void aPublisherDoesNotWaitPastItsDeadlineForMembersThatStayAway() throws Exception {
         try (var server = MosquittoServer.start("allow_anonymous true", "persistence true");
-                var cable = new Cable(server.port());
-                var killed = open(cable.settings());
+                var relay = new SilentRelay(server.port());
+                var killed = open(MosquittoServer.through(relay));
                 var publisher = open(server.settings())) {
             killed.subscribe("orders", _ -> {}, SubscriptionOptions.queue("a"));
             publish(publisher, 1);
-            cable.unplug();
+            relay.unplug();
             server.stop();
             // From now on the publisher knows that its connection is lost.
             assertThat(isPublished(publisher, "orders", "lost")).isFalse();

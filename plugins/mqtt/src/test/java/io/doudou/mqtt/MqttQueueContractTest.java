@@ -10,6 +10,7 @@ import io.doudou.broker.Message;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.testkit.Messaging;
 import io.doudou.testkit.QueueContract;
+import io.doudou.testkit.silence.SilentRelay;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -26,8 +27,8 @@ import java.util.Map;
 @Execution(ExecutionMode.CONCURRENT)
 class MqttQueueContractTest extends QueueContract {
 
-    private final Map<Broker, Cable> cables = new HashMap<>();
-    @AutoClose private final AutoCloseable allCables = this::unplugAll;
+    private final Map<Broker, SilentRelay> relays = new HashMap<>();
+    @AutoClose private final AutoCloseable allCables = this::closeAll;
     @AutoClose private MosquittoServer server;
 
     @Override
@@ -37,17 +38,17 @@ class MqttQueueContractTest extends QueueContract {
                         "allow_anonymous true", "persistence true", "set_tcp_nodelay true");
     }
 
-    private void unplugAll() throws IOException {
-        for (var each : cables.values()) {
-            each.unplug();
+    private void closeAll() throws IOException {
+        for (var each : relays.values()) {
+            each.close();
         }
     }
 
     @Override
     protected Broker connect() throws IOException {
-        var cable = new Cable(server.port());
-        var broker = MosquittoServer.open(cable.settings());
-        cables.put(broker, cable);
+        var relay = new SilentRelay(server.port());
+        var broker = MosquittoServer.open(MosquittoServer.through(relay));
+        relays.put(broker, relay);
         return broker;
     }
 
@@ -65,7 +66,7 @@ class MqttQueueContractTest extends QueueContract {
 
     @Override
     protected void crash(Broker member) throws IOException {
-        cables.get(member).unplug();
+        relays.get(member).close();
     }
 
     @Test

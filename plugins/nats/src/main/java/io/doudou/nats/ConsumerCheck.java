@@ -3,6 +3,7 @@ package io.doudou.nats;
 import io.doudou.broker.Handover;
 import io.doudou.fault.Unreachable;
 import io.doudou.time.Ticker;
+import io.doudou.warning.WarnOnce;
 import io.nats.client.api.RetentionPolicy;
 import io.nats.client.api.StreamInfo;
 
@@ -12,7 +13,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Asks whether the stream of a topic has a consumer, because JetStream also confirms a message that
@@ -31,7 +31,7 @@ final class ConsumerCheck {
     private final Streams streams;
     private final Ticker ticker;
     private final Map<String, Result> results = new ConcurrentHashMap<>();
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
 
     private record Result(Handover handover, int generation, long nanos) {}
 
@@ -51,7 +51,7 @@ final class ConsumerCheck {
         var handover = ask(topic);
         if (handover != Handover.NO_QUEUE) {
             results.put(topic, new Result(handover, generation, now));
-        } else if (!hasWarned.getAndSet(true)) {
+        } else if (warning.isDue()) {
             LOG.log(
                     Level.WARNING,
                     "{0} has no JetStream consumer, so its events wait in the outbox; if its"

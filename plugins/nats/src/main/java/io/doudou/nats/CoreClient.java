@@ -1,6 +1,5 @@
 package io.doudou.nats;
 
-import io.doudou.broker.Courier;
 import io.doudou.broker.DeadLetterStore;
 import io.doudou.broker.DeadLetters;
 import io.doudou.broker.Dispatcher;
@@ -34,7 +33,7 @@ final class CoreClient implements Carrier {
 
     private final ServerConnection link;
     private final NatsOptions.Form form;
-    private final Courier.Office office;
+    private final Dispatcher.Context dispatchContext;
     private final MessageBudget budget;
 
     CoreClient(
@@ -47,8 +46,8 @@ final class CoreClient implements Carrier {
         this.link = link;
         this.form = settings.get(NatsOptions.FORM);
         var connectTimeout = settings.get(NatsOptions.CONNECT_TIMEOUT);
-        this.office =
-                new Courier.Office(
+        this.dispatchContext =
+                new Dispatcher.Context(
                         (topic, outgoing) -> publish(topic, outgoing, connectTimeout),
                         ticker,
                         random);
@@ -158,7 +157,8 @@ final class CoreClient implements Carrier {
             var topic = spec.topic();
             var store = DeadLetterStore.inMemory();
             this.spec = spec;
-            this.dispatcher = new Dispatcher(office, topic, spec.receiver(), spec.terms(), store);
+            this.dispatcher =
+                    new Dispatcher(dispatchContext, topic, spec.receiver(), spec.terms(), store);
             this.waiting = new CoreMessageBuffer(topic, spec.terms().waitingMax(), budget);
             var interest =
                     new SubjectSubscription.Interest(List.of(Subjects.of(topic)), queue, -1, -1);

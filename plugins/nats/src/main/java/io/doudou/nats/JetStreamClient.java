@@ -1,6 +1,5 @@
 package io.doudou.nats;
 
-import io.doudou.broker.Courier;
 import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Handover;
 import io.doudou.broker.Incidents;
@@ -211,7 +210,7 @@ final class JetStreamClient implements Carrier {
     /** Makes a dead letter of a message's own topic, so that no replay gives it to another. */
     Dispatcher.Result buryUnclaimed(String subject, Terms terms, Message message) {
         var store = new NatsDeadLetters(link, requests, streams, subject, terms);
-        try (var dispatcher = new Dispatcher(office(), subject, _ -> {}, terms, store)) {
+        try (var dispatcher = new Dispatcher(dispatchContext(), subject, _ -> {}, terms, store)) {
             return dispatcher.bury(
                     message,
                     1,
@@ -229,8 +228,8 @@ final class JetStreamClient implements Carrier {
     }
 
     /** The context that the dispatchers of all subscriptions share. */
-    Courier.Office office() {
-        return new Courier.Office(this::sendCopy, ticker, random);
+    Dispatcher.Context dispatchContext() {
+        return new Dispatcher.Context(this::sendCopy, ticker, random);
     }
 
     /** Only on demand: an operator's stream may pass the copy of a dead letter to its wildcards. */

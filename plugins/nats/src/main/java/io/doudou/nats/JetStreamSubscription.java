@@ -58,7 +58,11 @@ final class JetStreamSubscription implements Subscription {
         this.crashes = crashes;
         this.dispatcher =
                 new Dispatcher(
-                        client.office(), spec.topic(), spec.receiver(), spec.terms(), deadLetters);
+                        client.dispatchContext(),
+                        spec.topic(),
+                        spec.receiver(),
+                        spec.terms(),
+                        deadLetters);
         this.worker =
                 client.workers()
                         .create("nats-subscription-" + spec.topic(), this::work)

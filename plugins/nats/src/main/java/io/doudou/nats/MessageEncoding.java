@@ -4,7 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.broker.Message;
 import io.doudou.broker.MessageJson;
-import io.doudou.broker.MicroEnvelope;
+import io.doudou.broker.micro.MicroEnvelope;
 import io.nats.client.impl.Headers;
 import io.nats.client.impl.NatsMessage;
 

@@ -3,12 +3,12 @@ package io.doudou.nats;
 import io.doudou.broker.Message;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Refuses what means more to other users of NATS than it does here. A project with earlier defaults
@@ -21,7 +21,7 @@ final class SubjectRules {
     private static final int WARNINGS_MAX = 100;
 
     private final boolean isBinding;
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+    private final WarnOnce warned = new WarnOnce(WARNINGS_MAX);
 
     SubjectRules(Settings settings) {
         this.isBinding = StricterRule.NATS_SUBJECTS.binds(settings);
@@ -61,7 +61,7 @@ final class SubjectRules {
     }
 
     private void warn(String reason) {
-        if (warned.size() < WARNINGS_MAX && warned.add(reason)) {
+        if (warned.isDue(reason)) {
             LOG.log(Level.WARNING, "{0}", reason);
         }
     }

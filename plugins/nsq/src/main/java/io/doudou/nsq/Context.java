@@ -1,6 +1,6 @@
 package io.doudou.nsq;
 
-import io.doudou.broker.Courier;
+import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Incidents;
 import io.doudou.broker.Need;
 import io.doudou.task.Workers;
@@ -16,11 +16,11 @@ record Context(
         Incidents incidents,
         Notices notices,
         Workers workers,
-        Courier.Office office,
+        Dispatcher.Context dispatchContext,
         boolean mayCreate) {
 
     Ticker ticker() {
-        return office.ticker();
+        return dispatchContext.ticker();
     }
 
     static Need topic(String topic) {

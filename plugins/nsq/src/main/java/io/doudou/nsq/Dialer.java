@@ -2,6 +2,8 @@ package io.doudou.nsq;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.nsq.address.Address;
+import io.doudou.nsq.option.NsqOptions;
 import io.doudou.option.Settings;
 import io.doudou.plugin.Trust;
 

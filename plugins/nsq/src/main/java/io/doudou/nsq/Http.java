@@ -1,6 +1,7 @@
 package io.doudou.nsq;
 
 import io.doudou.fault.Unreachable;
+import io.doudou.nsq.option.NsqOptions;
 import io.doudou.option.Settings;
 import io.doudou.plugin.FailoverClient;
 

@@ -2,7 +2,7 @@ package io.doudou.nsq;
 
 import io.doudou.broker.Message;
 import io.doudou.broker.MessageJson;
-import io.doudou.broker.MicroEnvelope;
+import io.doudou.broker.micro.MicroEnvelope;
 
 import java.util.Optional;
 

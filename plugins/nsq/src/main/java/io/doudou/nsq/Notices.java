@@ -2,26 +2,24 @@ package io.doudou.nsq;
 
 import io.doudou.broker.Message;
 import io.doudou.fault.Unreachable;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Tells a program, once each, what NSQ cannot give it. Thread-safe. */
 final class Notices {
 
     private static final Logger LOG = System.getLogger(NsqBroker.class.getName());
-    private static final int TOLD_MAX = 1000;
 
-    private final Set<String> told = ConcurrentHashMap.newKeySet();
+    private final WarnOnce told = new WarnOnce();
 
     void ofOrder() {
         LOG.log(Level.INFO, "NSQ keeps no order of events, not even within a @Key");
     }
 
     void ofKey(String topic, Message message) {
-        if (!told.contains(topic) && message.key().isPresent() && isNew(topic)) {
+        if (message.key().isPresent() && told.isDue(topic)) {
             LOG.log(
                     Level.WARNING,
                     "the events of {0} have keys, but NSQ may deliver those of one key in any"
@@ -33,7 +31,7 @@ final class Notices {
 
     /** For a server that a queue or an outbox relies on. */
     void ofMemory(Nsqd server) {
-        if (!isNew(server.toString())) {
+        if (!told.isDue(server.toString())) {
             return;
         }
         try {
@@ -53,9 +51,5 @@ final class Notices {
                     server,
                     untold.getMessage());
         }
-    }
-
-    private boolean isNew(String subject) {
-        return told.size() < TOLD_MAX && told.add(subject);
     }
 }

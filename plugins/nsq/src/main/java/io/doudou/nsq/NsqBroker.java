@@ -1,9 +1,7 @@
 package io.doudou.nsq;
 
-import io.doudou.api.Experimental;
-import io.doudou.api.Internal;
 import io.doudou.broker.Broker;
-import io.doudou.broker.Courier;
+import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Handover;
 import io.doudou.broker.Incidents;
 import io.doudou.broker.Message;
@@ -13,6 +11,7 @@ import io.doudou.broker.Subscription;
 import io.doudou.broker.Subscriptions;
 import io.doudou.broker.Terms;
 import io.doudou.call.CallScope;
+import io.doudou.nsq.option.NsqOptions;
 import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.task.WorkerStatus;
@@ -28,7 +27,6 @@ import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 
 /** A message broker on NSQ. A queue is a channel, on every nsqd. Keeps no order. Thread-safe. */
-@Internal
 public final class NsqBroker implements Broker {
 
     private final Context context;
@@ -56,7 +54,7 @@ public final class NsqBroker implements Broker {
                         ticker,
                         random,
                         workers);
-        var office = new Courier.Office(this::sendCopy, ticker, random);
+        var dispatchContext = new Dispatcher.Context(this::sendCopy, ticker, random);
         var orphans = new Orphans(servers);
         this.context =
                 new Context(
@@ -64,7 +62,7 @@ public final class NsqBroker implements Broker {
                         incidents,
                         new Notices(),
                         workers,
-                        office,
+                        dispatchContext,
                         settings.get(PluginOptions.BROKER_CREATE));
         this.timeout = dialer.timeout();
         this.plainTopics = Set.copyOf(PluginOptions.list(settings.get(NsqOptions.PLAIN_TOPICS)));
@@ -91,7 +89,6 @@ public final class NsqBroker implements Broker {
         }
     }
 
-    @Experimental
     @Override
     public Handover publishToQueues(String topic, Message message) {
         Predicate<Nsqd> hasQueue =
@@ -175,13 +172,11 @@ public final class NsqBroker implements Broker {
         return true;
     }
 
-    @Experimental
     @Override
     public Optional<String> systemName() {
         return Optional.of("nsq");
     }
 
-    @Experimental
     @Override
     public Optional<Incidents> incidents() {
         return Optional.of(context.incidents());

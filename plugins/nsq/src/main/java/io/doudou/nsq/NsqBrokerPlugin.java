@@ -1,7 +1,7 @@
 package io.doudou.nsq;
 
-import io.doudou.api.Internal;
 import io.doudou.broker.Broker;
+import io.doudou.nsq.option.NsqOptions;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.plugin.BrokerPlugin;
@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Random;
 
 /** Adds the broker {@code nsq}. */
-@Internal
 public final class NsqBrokerPlugin implements BrokerPlugin {
 
     /** For the service loader. */

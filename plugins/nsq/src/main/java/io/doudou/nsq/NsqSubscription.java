@@ -52,12 +52,13 @@ final class NsqSubscription implements Subscription {
         this.isPlain = plan.isPlain();
         this.atEnd = atEnd;
         this.inbox = new Inbox(options);
-        var channel = Names.channel(options, context.office().random());
+        var channel = Names.channel(options, context.dispatchContext().random());
         this.membership =
                 new Membership(
                         context, topic, channel, options.queue(), plan.knownChannels(), inbox::add);
         this.store = new NsqDeadLetters(context, Names.deadLetters(topic, options));
-        this.dispatcher = new Dispatcher(context.office(), topic, receiver, options, store);
+        this.dispatcher =
+                new Dispatcher(context.dispatchContext(), topic, receiver, options, store);
         this.upkeep = context.workers().create("nsq-" + topic, this::keepUp);
         this.delivery = context.workers().create("nsq-delivery-" + topic, this::deliverNext);
         this.reception = new Reception(topic, upkeep, context.ticker());

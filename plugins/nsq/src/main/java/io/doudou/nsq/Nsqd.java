@@ -7,6 +7,8 @@ import io.doudou.broker.Need;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
+import io.doudou.nsq.address.Address;
+import io.doudou.nsq.option.NsqOptions;
 import io.doudou.option.Settings;
 import io.doudou.plugin.FailoverClient;
 import io.doudou.plugin.Trust;
@@ -194,7 +196,7 @@ final class Nsqd implements AutoCloseable {
     /** The address under which nsqlookupd lists it; empty until it has responded once. */
     Optional<Address> announced() {
         try {
-            announced = Optional.of(Address.announcedIn(http.get("/info")));
+            announced = Optional.of(addressIn(http.get("/info")));
         } catch (Unreachable away) {
             // The last answer holds.
         }
@@ -231,5 +233,14 @@ final class Nsqd implements AutoCloseable {
     @Override
     public String toString() {
         return "nsqd at " + address;
+    }
+
+    /** The address by which an nsqd describes itself, to nsqlookupd and at {@code /info}. */
+    static Address addressIn(Json server) {
+        var host = server.text("broadcast_address");
+        return new Address(
+                host.contains(":") ? "[" + host + "]" : host,
+                (int) server.number("tcp_port"),
+                (int) server.number("http_port"));
     }
 }

@@ -2,6 +2,8 @@ package io.doudou.nsq;
 
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
+import io.doudou.nsq.address.Address;
+import io.doudou.nsq.option.NsqOptions;
 import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.task.Worker;
@@ -150,7 +152,7 @@ final class Servers implements AutoCloseable {
             try {
                 lookupd.get("/nodes")
                         .objects("producers")
-                        .forEach(each -> found.add(Address.announcedIn(each)));
+                        .forEach(each -> found.add(Nsqd.addressIn(each)));
             } catch (Unreachable away) {
                 failures.add(away);
             }

@@ -3,6 +3,7 @@ package io.doudou.nsq;
 import static io.doudou.testkit.Eventually.eventually;
 
 import io.doudou.broker.Broker;
+import io.doudou.nsq.option.NsqOptions;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.testkit.BrokerContract;
 import io.doudou.testkit.BrokerOperator;

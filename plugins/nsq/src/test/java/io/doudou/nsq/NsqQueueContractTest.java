@@ -1,6 +1,7 @@
 package io.doudou.nsq;
 
 import io.doudou.broker.Broker;
+import io.doudou.nsq.option.NsqOptions;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.QueueContract;
 import io.doudou.testkit.silence.SilentRelay;

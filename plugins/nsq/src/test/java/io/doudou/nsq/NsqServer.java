@@ -1,6 +1,7 @@
 package io.doudou.nsq;
 
 import io.doudou.broker.Broker;
+import io.doudou.nsq.option.NsqOptions;
 import io.doudou.option.Settings;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;

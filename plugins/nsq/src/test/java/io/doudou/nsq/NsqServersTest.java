@@ -13,6 +13,7 @@ import io.doudou.data.Database;
 import io.doudou.data.outbox.Outbox;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Unreachable;
+import io.doudou.nsq.option.NsqOptions;
 import io.doudou.option.Settings;
 import io.doudou.task.Workers;
 import io.doudou.testkit.Certificate;

@@ -10,13 +10,13 @@ import io.doudou.broker.Message;
 import io.doudou.fault.Unreachable;
 import io.doudou.pubsub.Requests.Refused;
 import io.doudou.time.Ticker;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
@@ -41,7 +41,7 @@ final class DeadLetterTopic implements DeadLetterStore {
     private final Names.Store oversized;
     private final Ticker ticker;
     private final BooleanSupplier hasQueue;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
 
     /** The messages whose stand-ins are being added, by the value of their header. */
     private final Map<String, PubsubMessage> originals = new ConcurrentHashMap<>();
@@ -106,7 +106,7 @@ final class DeadLetterTopic implements DeadLetterStore {
                 .map(originals::get)
                 .ifPresent(original -> add(oversized, MessageEncoding.copy(original)));
         add(letters, stored);
-        if (!hasWarned.getAndSet(true)) {
+        if (warning.isDue()) {
             LOG.log(
                     Level.WARNING,
                     "Pub/Sub deletes each dead letter in {0} after at most {1} days: replay or copy"

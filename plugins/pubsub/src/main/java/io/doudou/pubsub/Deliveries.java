@@ -3,7 +3,6 @@ package io.doudou.pubsub;
 import com.google.cloud.pubsub.v1.AckReplyConsumer;
 import com.google.pubsub.v1.PubsubMessage;
 
-import io.doudou.broker.Courier;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Dispatcher.Result;
@@ -49,16 +48,16 @@ final class Deliveries {
     record Arrival(PubsubMessage message, AckReplyConsumer reply, BooleanSupplier isLeased) {}
 
     Deliveries(
-            Courier.Office office,
+            Dispatcher.Context dispatchContext,
             String topic,
             Receiver receiver,
             SubscriptionOptions options,
             DeadLetterTopic store) {
         var guarded = DeadLetter.isTopic(topic) ? receiver : withoutStandIns(receiver);
-        this.dispatcher = new Dispatcher(office, topic, guarded, options, store);
+        this.dispatcher = new Dispatcher(dispatchContext, topic, guarded, options, store);
         this.topic = topic;
         this.store = store;
-        this.ticker = office.ticker();
+        this.ticker = dispatchContext.ticker();
     }
 
     /** A replay must not pass off the empty stand-in of an oversized message as that message. */

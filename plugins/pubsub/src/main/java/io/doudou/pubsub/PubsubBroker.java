@@ -3,7 +3,7 @@ package io.doudou.pubsub;
 import io.doudou.api.Api;
 import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
-import io.doudou.broker.Courier;
+import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Incidents;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
@@ -39,7 +39,7 @@ public final class PubsubBroker implements Broker {
     private final Ticker ticker;
     private final RandomGenerator random;
     private final Workers workers;
-    private final Courier.Office office;
+    private final Dispatcher.Context dispatchContext;
     private final String publisher;
     private final boolean mayCreate;
     private final Incidents incidents;
@@ -71,7 +71,7 @@ public final class PubsubBroker implements Broker {
         this.ticker = ticker;
         this.random = random;
         this.workers = new Workers(ticker);
-        this.office = new Courier.Office(this::sendCopy, ticker, random);
+        this.dispatchContext = new Dispatcher.Context(this::sendCopy, ticker, random);
         this.publisher = "%016x".formatted(random.nextLong());
     }
 
@@ -146,7 +146,7 @@ public final class PubsubBroker implements Broker {
                         names.oversized(topic, options),
                         position::isStored,
                         ticker);
-        var deliveries = new Deliveries(office, topic, receiver, options, store);
+        var deliveries = new Deliveries(dispatchContext, topic, receiver, options, store);
         var subscription = new SharedSubscription(own, options, position, deliveries, owner);
         subscription.begin(outage);
         subscriptions.add(subscription);

@@ -15,6 +15,7 @@ import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.testkit.BrokerContract;
 import io.doudou.testkit.BrokerOperator;
+import io.doudou.testkit.silence.SilentRelay;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
@@ -42,8 +43,8 @@ class PubsubBrokerContractTest extends BrokerContract
     @AutoClose private static PubsubServer server;
     @AutoClose private static PlainClient plain;
 
-    @AutoClose("unplug")
-    private Cable cable;
+    @AutoClose("close")
+    private SilentRelay relay;
 
     private Settings settings = Settings.none();
 
@@ -111,17 +112,17 @@ class PubsubBrokerContractTest extends BrokerContract
 
     @Override
     public Broker openCutOff() throws IOException {
-        cable = new Cable(server.port());
-        cable.refuse(true);
+        relay = new SilentRelay(server.port());
+        relay.refuse(true);
         var cutOff =
-                settings.with(PubsubOptions.EMULATOR, "127.0.0.1:" + cable.port())
+                settings.with(PubsubOptions.EMULATOR, relay.address())
                         .with(PubsubOptions.TIMEOUT, Duration.ofSeconds(2));
         return new PubsubBroker(cutOff, Ticker.system(), new Random());
     }
 
     @Override
     public void reconnect() {
-        cable.refuse(false);
+        relay.refuse(false);
     }
 
     @Override

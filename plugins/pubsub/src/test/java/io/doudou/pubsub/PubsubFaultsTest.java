@@ -24,6 +24,7 @@ import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
 import io.doudou.testkit.ManualTicker;
+import io.doudou.testkit.silence.SilentRelay;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.Tag;
@@ -308,10 +309,10 @@ class PubsubFaultsTest {
     void theMessagesBehindOneThatCrashedAMemberAreHandled() throws Exception {
         try (var server = PubsubServer.start();
                 var next = open(server.settings())) {
-            var cable = new Cable(server.port());
+            var relay = new SilentRelay(server.port());
             var settings =
                     server.settings()
-                            .with(PubsubOptions.EMULATOR, "127.0.0.1:" + cable.port())
+                            .with(PubsubOptions.EMULATOR, relay.address())
                             .with(PubsubOptions.LEASE, LEASE);
             var options = SubscriptionOptions.queue("a").drain(Duration.ZERO);
             next.subscribe("orders", _ -> {}, options).close();
@@ -321,7 +322,7 @@ class PubsubFaultsTest {
                 crashing.subscribe(
                         "orders",
                         _ -> {
-                            cable.unplug();
+                            relay.close();
                             hasCrashed.countDown();
                             new CountDownLatch(1).await();
                         },

@@ -2,6 +2,7 @@ package io.doudou.pubsub;
 
 import io.doudou.broker.Broker;
 import io.doudou.testkit.QueueContract;
+import io.doudou.testkit.silence.SilentRelay;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
@@ -20,8 +21,8 @@ import java.util.Random;
 @Execution(ExecutionMode.CONCURRENT)
 class PubsubQueueContractTest extends QueueContract {
 
-    private final Map<Broker, Cable> cables = new HashMap<>();
-    @AutoClose private final AutoCloseable allCables = this::unplugAll;
+    private final Map<Broker, SilentRelay> relays = new HashMap<>();
+    @AutoClose private final AutoCloseable allCables = this::closeAll;
     @AutoClose private PubsubServer server;
 
     @Override
@@ -29,21 +30,21 @@ class PubsubQueueContractTest extends QueueContract {
         server = PubsubServer.start();
     }
 
-    private void unplugAll() throws IOException {
-        for (var each : cables.values()) {
-            each.unplug();
+    private void closeAll() throws IOException {
+        for (var each : relays.values()) {
+            each.close();
         }
     }
 
     @Override
     protected Broker connect() throws IOException {
-        var cable = new Cable(server.port());
+        var relay = new SilentRelay(server.port());
         var settings =
                 server.settings()
-                        .with(PubsubOptions.EMULATOR, "127.0.0.1:" + cable.port())
+                        .with(PubsubOptions.EMULATOR, relay.address())
                         .with(PubsubOptions.LEASE, Duration.ofSeconds(10));
         var broker = new PubsubBroker(settings, Ticker.system(), new Random());
-        cables.put(broker, cable);
+        relays.put(broker, relay);
         return broker;
     }
 
@@ -61,6 +62,6 @@ class PubsubQueueContractTest extends QueueContract {
 
     @Override
     protected void crash(Broker member) throws IOException {
-        cables.get(member).unplug();
+        relays.get(member).close();
     }
 }

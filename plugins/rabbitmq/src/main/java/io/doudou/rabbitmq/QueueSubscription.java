@@ -77,7 +77,7 @@ final class QueueSubscription implements Subscription {
         this.queue = queue;
         this.isCreated = queue.hasPosition();
         this.store = new DeadLetterQueue(broker, queue);
-        this.dispatcher = new Dispatcher(broker.office(), topic, receiver, options, store);
+        this.dispatcher = new Dispatcher(broker.dispatchContext(), topic, receiver, options, store);
         this.worker =
                 broker.background()
                         .create("rabbitmq-subscription-" + topic, this::work)

@@ -5,7 +5,7 @@ import com.rabbitmq.client.AMQP.BasicProperties;
 import io.doudou.api.Api;
 import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
-import io.doudou.broker.Courier;
+import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Handover;
 import io.doudou.broker.Incidents;
 import io.doudou.broker.Message;
@@ -63,7 +63,7 @@ public final class RabbitmqBroker implements Broker {
     private final Ticker ticker;
     private final Workers workers;
     private final MessageBudget budget = MessageBudget.ofMemory();
-    private final Courier.Office office;
+    private final Dispatcher.Context dispatchContext;
     private final Subscriptions<QueueSubscription> subscriptions = new Subscriptions<>();
 
     /**
@@ -76,7 +76,7 @@ public final class RabbitmqBroker implements Broker {
         var fallbackOption = PluginOptions.BROKER_ADDRESS;
         this.ticker = ticker;
         this.workers = new Workers(ticker);
-        this.office = new Courier.Office(this::sendCopy, ticker, random);
+        this.dispatchContext = new Dispatcher.Context(this::sendCopy, ticker, random);
         this.sending = new ServerConnection(settings, fallbackOption, "publisher", ticker);
         this.receiving = new ServerConnection(settings, fallbackOption, "subscriber", ticker);
         this.topology = new Topology(receiving, settings);
@@ -140,8 +140,8 @@ public final class RabbitmqBroker implements Broker {
     }
 
     /** The resources that the dispatchers of all subscriptions share. */
-    Courier.Office office() {
-        return office;
+    Dispatcher.Context dispatchContext() {
+        return dispatchContext;
     }
 
     /** Limits the memory of messages that wait for the receivers of this broker. */

@@ -60,7 +60,7 @@ final class SourceQueue {
         this.topology = broker.topology();
         this.topic = topic;
         this.options = options;
-        var random = broker.office().random();
+        var random = broker.dispatchContext().random();
         var unique = new UUID(random.nextLong(), random.nextLong()).toString();
         var exchange = topology.exchange();
         this.name =

@@ -6,6 +6,7 @@ import com.rabbitmq.client.Channel;
 import com.rabbitmq.client.ShutdownSignalException;
 
 import io.doudou.option.Settings;
+import io.doudou.warning.WarnOnce;
 
 import java.io.IOException;
 import java.lang.System.Logger;
@@ -13,8 +14,6 @@ import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -32,7 +31,7 @@ final class Topology {
     private final String exchange;
 
     /** Keeps notes from being logged twice. */
-    private final Set<String> logged = ConcurrentHashMap.newKeySet();
+    private final WarnOnce logged = new WarnOnce();
 
     Topology(ServerConnection server, Settings settings) {
         this.server = server;
@@ -180,7 +179,7 @@ final class Topology {
     }
 
     private void note(String text, IOException refused) {
-        if (logged.add(text)) {
+        if (logged.isDue(text)) {
             LOG.log(Level.INFO, "{0}: {1}", text, ServerConnection.replyText(refused));
         }
     }

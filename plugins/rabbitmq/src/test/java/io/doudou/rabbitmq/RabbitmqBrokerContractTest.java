@@ -16,6 +16,7 @@ import io.doudou.option.Settings;
 import io.doudou.plugin.PluginOptions;
 import io.doudou.testkit.BrokerContract;
 import io.doudou.testkit.BrokerOperator;
+import io.doudou.testkit.silence.SilentRelay;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
@@ -46,7 +48,7 @@ class RabbitmqBrokerContractTest extends BrokerContract
     private final Settings guest = settings.with(PluginOptions.BROKER_CREATE, false);
     private String readable = "";
 
-    @AutoClose private Link link;
+    @AutoClose private SilentRelay link;
     @AutoClose private Connection operator;
 
     @Override
@@ -183,15 +185,24 @@ class RabbitmqBrokerContractTest extends BrokerContract
 
     @Test
     void aNewQueueThatBeginsAfterAnOutageReportsAGap() throws Exception {
+        try (var publisher = open(settings)) {
+            publisher.publish("orders", Message.of("missed"));
+        }
+
+        assertThat(incidentsOfALateQueue()).singleElement().asString().contains("unreachable");
+    }
+
+    @Test
+    void aNewQueueHasMissedNothingOnAServerThatNoProgramHasUsed() throws Exception {
+        assertThat(incidentsOfALateQueue()).isEmpty();
+    }
+
+    private List<?> incidentsOfALateQueue() throws IOException {
         try (var broker = openCutOff()) {
             var billing = broker.subscribe("orders", _ -> {}, SubscriptionOptions.queue("billing"));
             reconnect();
             eventually(billing::hasPosition);
-
-            assertThat(broker.incidents().orElseThrow().statuses())
-                    .singleElement()
-                    .asString()
-                    .contains("unreachable");
+            return broker.incidents().orElseThrow().statuses();
         }
     }
 }

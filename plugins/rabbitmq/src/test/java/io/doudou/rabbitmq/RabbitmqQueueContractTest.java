@@ -11,6 +11,7 @@ import io.doudou.broker.SubscriptionOptions;
 import io.doudou.option.Settings;
 import io.doudou.testkit.Messaging;
 import io.doudou.testkit.QueueContract;
+import io.doudou.testkit.silence.SilentRelay;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AfterAll;
@@ -27,14 +28,16 @@ import java.util.concurrent.ConcurrentHashMap;
 @Tag("system")
 class RabbitmqQueueContractTest extends QueueContract {
 
-    private static final Map<Broker, Link> links = new ConcurrentHashMap<>();
+    private static final Map<Broker, SilentRelay> links = new ConcurrentHashMap<>();
 
     private final RabbitmqServer server = RabbitmqServer.restartable();
     private Settings settings = Settings.none();
 
     @AfterAll
-    static void closeLinks() {
-        links.values().forEach(Link::close);
+    static void closeLinks() throws IOException {
+        for (var link : links.values()) {
+            link.close();
+        }
     }
 
     @Override
@@ -64,7 +67,7 @@ class RabbitmqQueueContractTest extends QueueContract {
     }
 
     @Override
-    protected void crash(Broker member) {
+    protected void crash(Broker member) throws IOException {
         Objects.requireNonNull(links.get(member)).close();
     }
 

@@ -9,6 +9,7 @@ import io.doudou.testkit.FreePort;
 import io.doudou.testkit.RequiredTool;
 import io.doudou.testkit.ServerProcess;
 import io.doudou.testkit.process.Processes;
+import io.doudou.testkit.silence.SilentRelay;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -237,8 +238,8 @@ final class RabbitmqServer {
     }
 
     /** A way to the server that the test can cut. */
-    Link link() throws IOException {
-        return new Link(port);
+    SilentRelay link() throws IOException {
+        return new SilentRelay(port);
     }
 
     String address() {

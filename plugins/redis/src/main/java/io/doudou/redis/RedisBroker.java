@@ -3,7 +3,7 @@ package io.doudou.redis;
 import io.doudou.api.Api;
 import io.doudou.api.Experimental;
 import io.doudou.broker.Broker;
-import io.doudou.broker.Courier;
+import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Handover;
 import io.doudou.broker.Incidents;
 import io.doudou.broker.Message;
@@ -65,7 +65,7 @@ public final class RedisBroker implements Broker {
     private final EvictionCheck eviction;
     private final Publishing publishing;
     private final Publishing toGroups;
-    private final Courier.Office office;
+    private final Dispatcher.Context dispatchContext;
     private final Subscriptions<RedisSubscription> subscriptions = new Subscriptions<>();
 
     /**
@@ -88,7 +88,7 @@ public final class RedisBroker implements Broker {
         this.reports = new OperatorReports(incidents);
         this.takeover = settings.get(RedisOptions.TAKEOVER);
         this.workers = new Workers(ticker);
-        this.office = new Courier.Office(this::sendCopy, ticker, random);
+        this.dispatchContext = new Dispatcher.Context(this::sendCopy, ticker, random);
         this.upkeep = new SubscriptionUpkeep(subscriptions.open(), takeover, ticker, workers);
         this.abandoned = new AbandonedQueues(redis, this::stream, takeover, ticker, workers);
         this.eviction = new EvictionCheck(redis, takeover, ticker, workers);
@@ -114,8 +114,8 @@ public final class RedisBroker implements Broker {
     }
 
     /** The context that the dispatchers of all subscriptions share. */
-    Courier.Office office() {
-        return office;
+    Dispatcher.Context dispatchContext() {
+        return dispatchContext;
     }
 
     /** The background tasks of this broker and its subscriptions. */

@@ -91,7 +91,7 @@ final class RedisSubscription implements Subscription {
         this.topic = topic;
         this.options = options;
         var ticker = broker.ticker();
-        var random = broker.office().random();
+        var random = broker.dispatchContext().random();
         var name = new UUID(random.nextLong(), random.nextLong()).toString();
         this.member = TopicStream.member(options, name);
         this.store =
@@ -99,7 +99,7 @@ final class RedisSubscription implements Subscription {
                         broker.redis(),
                         stream.deadLettersKey(member, options),
                         broker.mayCreate() ? Optional.empty() : Optional.of(broker.reports()));
-        this.dispatcher = new Dispatcher(broker.office(), topic, receiver, options, store);
+        this.dispatcher = new Dispatcher(broker.dispatchContext(), topic, receiver, options, store);
         this.delivery = new EntryDelivery(stream, member, options, held, dispatcher, store, ticker);
         this.position = new GroupPosition(broker, stream, topic, member, options);
         this.reader = new GroupReader(stream, member, options, held, delivery, position, ticker);

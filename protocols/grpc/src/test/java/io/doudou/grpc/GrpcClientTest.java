@@ -29,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /** A Java client calls Java nodes over gRPC where it is told to. */
 @Timeout(60)
+@SuppressWarnings("deprecation") // Backbone
 class GrpcClientTest {
 
     @AutoClose private final Opened opened = new Opened();

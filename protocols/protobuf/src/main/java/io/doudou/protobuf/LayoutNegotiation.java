@@ -4,13 +4,13 @@ import io.doudou.codec.layout.Layout;
 import io.doudou.fault.Fault;
 import io.doudou.protocol.NodeCall;
 import io.doudou.protocol.Outcome;
+import io.doudou.warning.WarnOnce;
 
 import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger.Level;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
@@ -74,7 +74,7 @@ public final class LayoutNegotiation {
         private final String target;
         private final Layout layout;
         private final String brief;
-        private final AtomicBoolean hasWarned = new AtomicBoolean();
+        private final WarnOnce warning = new WarnOnce();
         private volatile boolean isDifferent;
 
         /** Null until it is needed; equal to {@link #brief} if the layout is too large. */
@@ -98,7 +98,7 @@ public final class LayoutNegotiation {
                 isDifferent = true;
             }
             var header = described();
-            if (header.equals(brief) && !hasWarned.getAndSet(true)) {
+            if (header.equals(brief) && warning.isDue()) {
                 warnOfJson();
             }
             return conclusive(attempt.send(header, header.equals(brief)));

@@ -11,6 +11,7 @@ import io.doudou.cli.scaffold.LoginMark;
 import io.doudou.cli.scaffold.SystemMember;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.option.SettingsFiles;
+import io.doudou.release.ReleaseNumber;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -24,6 +25,8 @@ final class SystemAddition {
 
     private static final Library DATA = Library.module("data");
     private static final String ACCOUNTS = "accounts";
+    private static final String COOKIE = "GDD_LOGIN_COOKIE";
+    private static final ReleaseNumber FIRST_WITH_COOKIE = ReleaseNumber.of("0.5.0").orElseThrow();
     private static final String ISSUER = "GDD_LOGIN_ISSUER";
 
     private final SystemFolder system;
@@ -101,7 +104,8 @@ final class SystemAddition {
                             .formatted(ISSUER));
         }
         var isNew = !Files.exists(folder);
-        new SystemMember(system, folder, Optional.empty(), terminal).addAccounts();
+        var hasCookie = librariesHaveTheCookie();
+        new SystemMember(system, folder, Optional.empty(), terminal).addAccounts(hasCookie);
         if (isNew) {
             shareDatabaseWith(folder);
         }
@@ -109,7 +113,10 @@ final class SystemAddition {
         SystemSettings.writeWithKey(settings, settings);
         atRoot().add(
                         List.of(),
-                        login(SettingsFiles.variables(settings).getOrDefault("GDD_PORT", "6060")));
+                        login(SettingsFiles.variables(settings).getOrDefault("GDD_PORT", "6060"))
+                                .stream()
+                                .filter(it -> hasCookie || !it.name().equals(COOKIE))
+                                .toList());
         LoginMark.addToAll(system, terminal);
         return List.of(
                 "Every method without @PermitAll now needs a token. Anyone can register.",
@@ -117,12 +124,22 @@ final class SystemAddition {
                         + " /login.");
     }
 
+    /** The system may still use an earlier release than this command. */
+    private boolean librariesHaveTheCookie() {
+        return system.pom()
+                .parent()
+                .filter(it -> it.startsWith("io.doudou:"))
+                .flatMap(it -> ReleaseNumber.of(it.substring(it.lastIndexOf(':') + 1)))
+                .filter(it -> it.compareTo(FIRST_WITH_COOKIE) < 0)
+                .isEmpty();
+    }
+
     /** Pods reach the issuer by its name. The key set's address is local, so it is not shipped. */
     private static List<Variable> login(String port) {
         return List.of(
                 new Variable(ISSUER, "http://" + ACCOUNTS + ":" + port, false),
                 new Variable("GDD_LOGIN_AUDIENCE", "PROJECT", false),
-                new Variable("GDD_LOGIN_COOKIE", "true", false),
+                new Variable(COOKIE, "true", false),
                 new Variable(
                         "GDD_LOGIN_KEY_SET",
                         "http://127.0.0.1:" + port + "/.well-known/jwks.json",

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
@@ -31,6 +32,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 
@@ -98,6 +100,30 @@ class SystemTest {
         assertThat(setting(".env", "GDD_LOGIN_ISSUER")).startsWith("http://accounts:");
         assertThat(setting("accounts/.env", SigningKey.SETTING)).isNotEmpty().isNotEqualTo(key);
         assertThat(setting("accounts/.env.example", SigningKey.SETTING)).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.4.1, false", "0.5.0, true"})
+    void usersGetTheCookieOnlyIfTheLibrariesOfTheSystemHaveIt(String release, boolean hasCookie)
+            throws IOException {
+        createSystem();
+        var pom = root.resolve("pom.xml");
+        Files.writeString(
+                pom,
+                Files.readString(pom)
+                        .replaceFirst(
+                                "<version>.*</version>", "<version>" + release + "</version>"));
+
+        doudou("", "add users");
+
+        for (var file :
+                List.of(
+                        ".env",
+                        "accounts/src/main/java/shop/accounts/Accounts.java",
+                        "accounts/src/main/java/shop/accounts/StoredAccounts.java")) {
+            var text = Files.readString(root.resolve(file)).toLowerCase(Locale.ROOT);
+            assertThat(text.contains("cookie")).as(file).isEqualTo(hasCookie);
+        }
     }
 
     @Test

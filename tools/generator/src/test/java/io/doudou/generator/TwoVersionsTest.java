@@ -35,6 +35,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Calls between two versions of an interface, in the encodings that leave out zeros. */
+@SuppressWarnings("deprecation") // Backbone
 class TwoVersionsTest {
 
     private static final String SOURCE =

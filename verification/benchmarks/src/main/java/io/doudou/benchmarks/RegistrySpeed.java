@@ -25,6 +25,7 @@ import java.util.concurrent.atomic.AtomicLong;
  * Measures how long a node takes to register, how long until a watcher in another registry client
  * has it, and how long a client takes to choose it for a call.
  */
+@SuppressWarnings("deprecation") // Backbone
 final class RegistrySpeed {
 
     private static final String USERS = "users";

@@ -35,6 +35,7 @@ import java.util.concurrent.locks.LockSupport;
  */
 @Tag("system")
 @Isolated
+@SuppressWarnings("deprecation") // Backbone
 class SlowConsumerTest {
 
     /** The consumer pauses this often, which makes it slower than its producer. */

@@ -3,27 +3,27 @@ package io.doudou.lanes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
- * Lets the most expensive test classes take turns, so that CI runs a fifth of them at most. A
- * contract test always runs, and so does a class that has no recorded time yet.
+ * Lets the most expensive test classes take turns, which cost about the same. A contract test
+ * always runs, and so does a class that has no recorded time yet.
  *
  * @param number any number that changes between runs
  */
 record Turns(int number, RecordedTimes times) {
 
-    /** The last turn has none of these classes: {@code dev/test} tests the zip in it. */
-    private static final int COUNT = 6;
+    /** As in {@code dev/test} and {@code .ci/run}. */
+    private static final int COUNT = 12;
+
+    /** The last turns have none of these classes: they test the zip, and run the soak. */
+    private static final int WITH_CLASSES = 10;
 
     private static final double PROCESSOR_SECONDS_MIN = 10;
 
-    /** Each is the only test of a way in which most users work. */
-    private static final Set<String> ALWAYS =
-            Set.of(
-                    "io.doudou.installed.LanguageServerTest",
-                    "io.doudou.installed.ShopScenarioTest");
+    /** The only test of the way in which most users work. */
+    private static final String ALWAYS = "io.doudou.installed.LanguageServerTest";
 
     private record Expensive(Job job, String name, double seconds) {}
 
@@ -34,17 +34,26 @@ record Turns(int number, RecordedTimes times) {
      */
     List<Job> select(List<Job> jobs, Consumer<String> leftOut) {
         var others = new ArrayList<Expensive>();
-        var expensive = expensive(jobs);
-        for (int i = 0; i < expensive.size(); i++) {
-            if (i % (COUNT - 1) != number % COUNT) {
-                others.add(expensive.get(i));
-                leftOut.accept(expensive.get(i).name());
+        var turns = new double[WITH_CLASSES];
+        for (var each : expensive(jobs)) {
+            int turn = cheapest(turns);
+            turns[turn] += each.seconds();
+            if (turn != number % COUNT) {
+                others.add(each);
+                leftOut.accept(each.name());
             }
         }
         return jobs.stream()
                 .map(job -> without(job, others))
                 .filter(job -> !job.classes().isEmpty())
                 .toList();
+    }
+
+    private static int cheapest(double[] turns) {
+        return IntStream.range(0, turns.length)
+                .boxed()
+                .min(Comparator.comparingDouble(it -> turns[it]))
+                .orElseThrow();
     }
 
     private List<Expensive> expensive(List<Job> jobs) {
@@ -62,7 +71,7 @@ record Turns(int number, RecordedTimes times) {
                         it ->
                                 it.seconds() >= PROCESSOR_SECONDS_MIN
                                         && !it.name().endsWith("ContractTest")
-                                        && !ALWAYS.contains(it.name()))
+                                        && !it.name().equals(ALWAYS))
                 .sorted(Comparator.comparingDouble(Expensive::seconds).reversed())
                 .toList();
     }

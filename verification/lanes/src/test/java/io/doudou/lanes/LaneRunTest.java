@@ -18,6 +18,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
@@ -163,7 +165,7 @@ class LaneRunTest {
     }
 
     @Test
-    void sixTurnsRunEachExpensiveClassOnceAndAllOthersAlways() throws Exception {
+    void twelveTurnsRunEachExpensiveClassOnceAndAllOthersAlways() throws Exception {
         var expensive = List.of("A", "B", "C", "D", "E", "F", "G");
         var always = List.of("Cheap", "New", "RedisContractTest");
         var times =
@@ -175,7 +177,7 @@ class LaneRunTest {
         var job = new Job(new BuiltModule(root, "a"), Lane.SYSTEMS, 0, all);
 
         var run = new ArrayList<String>();
-        for (int number = 7; number < 13; number++) {
+        for (int number = 7; number < 19; number++) {
             var leftOut = new ArrayList<String>();
             var classes =
                     new Turns(number, recorded)
@@ -188,6 +190,25 @@ class LaneRunTest {
             run.addAll(classes);
         }
         assertThat(run).containsOnlyOnceElementsOf(expensive);
+    }
+
+    @Test
+    void aVeryExpensiveClassHasATurnOfItsOwn() throws Exception {
+        var names = IntStream.range(0, 30).mapToObj(it -> "Class" + it).toList();
+        var times =
+                names.stream()
+                        .map(
+                                it ->
+                                        "systems\ta\t%s\t90\t%d\t1\n"
+                                                .formatted(it, it.equals("Class7") ? 600 : 10))
+                        .collect(Collectors.joining());
+        var job = new Job(new BuiltModule(root, "a"), Lane.SYSTEMS, 0, names);
+
+        var first =
+                new Turns(12, new RecordedTimes(write("times.tsv", times)))
+                        .select(List.of(job), _ -> {});
+
+        assertThat(first).flatMap(Job::classes).containsExactly("Class7");
     }
 
     private boolean passes(Lane lane, String... modules) throws IOException, InterruptedException {

@@ -148,6 +148,18 @@ class CutReleaseTest {
     }
 
     @Test
+    void ciRunsTheSoakInItsTurnAndSaysWhatItLeavesOut() throws Exception {
+        assertThat(run(".ci/run").output()).contains("NOT RUN in this turn: dev/soak");
+        assertThat(ran()).contains("site ").doesNotContain("soak 2 --untimed");
+
+        folder.output(
+                "cd tree && for _ in 2 3 4 5 6 7 8 9 10 11; do git commit -q --allow-empty -m next;"
+                        + " done");
+        run(".ci/run");
+        assertThat(ran()).contains("site ", "soak 2 --untimed");
+    }
+
+    @Test
     void changesThatAreNotCommittedPassNoLane() throws Exception {
         folder.write("tree/New.java", "");
         assertThat(run(".ci/run").code()).isZero();

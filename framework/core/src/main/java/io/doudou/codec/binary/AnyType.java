@@ -1,7 +1,6 @@
 package io.doudou.codec.binary;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.MessageShape;
 import io.doudou.fault.Malformed;
@@ -18,7 +17,6 @@ import java.util.Optional;
  * @param <T> the record of the message
  */
 @Api
-@Experimental
 public final class AnyType<T> {
 
     private final String name;

@@ -1,6 +1,5 @@
 package io.doudou.codec.binary;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.codec.FieldKind;
 import io.doudou.codec.FieldShape;
@@ -24,7 +23,6 @@ import java.util.Set;
  * that may exceed an unsigned field, so the others cost little more. Immutable.
  */
 @Internal
-@Experimental
 public final class EitherJson {
 
     private final MessageShape shape;

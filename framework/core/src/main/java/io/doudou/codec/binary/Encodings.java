@@ -1,7 +1,6 @@
 package io.doudou.codec.binary;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.codec.Codec;
 import io.doudou.codec.Codecs;
 import io.doudou.codec.JsonCodec;
@@ -31,7 +30,6 @@ public final class Encodings {
     }
 
     /** Protobuf with the five bytes that gRPC puts in front of each message. For protocols. */
-    @Experimental
     public static Codec framedProtobuf() {
         return FRAMED_PROTOBUF;
     }
@@ -58,7 +56,6 @@ public final class Encodings {
      * Like {@link #protobufJson()}, for a writer that may mean something else by leaving a value
      * out.
      */
-    @Experimental
     public static Codec protobufJson(OmittedValue omitted) {
         return new ProtobufJson(false, omitted);
     }
@@ -77,7 +74,6 @@ public final class Encodings {
     }
 
     /** The encoding that routes of a service from a {@code .proto} file take besides JSON. */
-    @Experimental
     public static Codec binaryOfRoutes() {
         return PROTOBUF;
     }
@@ -93,7 +89,6 @@ public final class Encodings {
     }
 
     /** Returns the merge for the unknown fields of a message. */
-    @Experimental
     public static <T> MessageMerge<T> merge(MessageShape shape, JsonCodec<T> codec) {
         return new ProtobufMerge<>(shape, codec);
     }

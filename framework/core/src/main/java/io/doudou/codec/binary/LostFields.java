@@ -3,16 +3,15 @@ package io.doudou.codec.binary;
 import io.doudou.api.Internal;
 import io.doudou.codec.MessageShape;
 import io.doudou.codec.UnknownFields;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger.Level;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Warns where an encoding cannot keep unknown fields, once for each message type and cause. */
 @Internal
 public final class LostFields {
 
-    private final Set<String> reported = ConcurrentHashMap.newKeySet();
+    private final WarnOnce reported = new WarnOnce();
 
     private LostFields() {}
 
@@ -32,7 +31,7 @@ public final class LostFields {
 
     private static void warn(MessageShape shape, String loss) {
         if (shape.keepsUnknownFields()
-                && shape.derived(LostFields.class, _ -> new LostFields()).reported.add(loss)) {
+                && shape.derived(LostFields.class, _ -> new LostFields()).reported.isDue(loss)) {
             System.getLogger(LostFields.class.getName())
                     .log(
                             Level.WARNING,

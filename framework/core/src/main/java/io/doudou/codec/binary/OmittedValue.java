@@ -1,12 +1,10 @@
 package io.doudou.codec.binary;
 
-import io.doudou.api.Experimental;
 import io.doudou.api.Internal;
 import io.doudou.codec.FieldShape;
 
 /** The meaning of a value that JSON leaves out, which depends on the program that wrote it. */
 @Internal
-@Experimental
 public enum OmittedValue {
     /** Programs of go-micro and protobuf's libraries write a zero by leaving it out. */
     ZERO,

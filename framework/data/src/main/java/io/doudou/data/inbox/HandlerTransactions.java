@@ -11,14 +11,13 @@ import io.doudou.release.ProjectDefaults;
 import io.doudou.release.StricterRule;
 import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Comparator;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
@@ -44,7 +43,7 @@ final class HandlerTransactions {
     private final Duration idleTimeout;
     private final boolean isStrict;
     private final boolean derivesKeys;
-    private final Set<String> warnings = ConcurrentHashMap.newKeySet();
+    private final WarnOnce warnings = new WarnOnce(WARNINGS_MAX);
     private final AtomicInteger running = new AtomicInteger();
 
     /**
@@ -115,7 +114,7 @@ final class HandlerTransactions {
     }
 
     private void warn(String message) {
-        if (warnings.size() < WARNINGS_MAX && warnings.add(message)) {
+        if (warnings.isDue(message)) {
             LOG.log(Level.WARNING, message);
         }
     }

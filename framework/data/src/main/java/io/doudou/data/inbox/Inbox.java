@@ -1,7 +1,6 @@
 package io.doudou.data.inbox;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.call.Attribution;
 import io.doudou.call.once.OnceKey;
 import io.doudou.call.once.OnceScope;
@@ -39,7 +38,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * of methods with {@code @Once} get the same keys in each attempt. Other effects are not covered.
  */
 @Api
-@Experimental
 @SuppressWarnings("exports") // Only the framework calls the store.
 public final class Inbox implements Resource, OnceStore {
 

@@ -1,7 +1,6 @@
 package io.doudou.data.inbox;
 
 import io.doudou.api.Api;
-import io.doudou.api.Experimental;
 import io.doudou.data.Database;
 import io.doudou.data.Transaction;
 import io.doudou.time.Ticker;
@@ -19,7 +18,6 @@ import org.springframework.transaction.support.AbstractPlatformTransactionManage
  * }</pre>
  */
 @Api
-@Experimental
 @SuppressWarnings("exports") // Only programs with Spring see this class.
 public final class SpringInbox {
 

@@ -3,6 +3,7 @@ package io.doudou.data.outbox;
 import io.doudou.broker.Message;
 import io.doudou.data.outbox.StoredEvent.Lane;
 import io.doudou.time.Ticker;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -10,7 +11,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Keeps the order of a key beside nodes of the release 05b1fff7. They know no queues in the
@@ -32,7 +32,7 @@ final class OrderGuard {
     private final Owner owner;
     private final EarlierNodes earlierNodes;
     private final Ticker ticker;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
     private volatile boolean hasKept;
 
     OrderGuard(OutboxSql sql, Owner owner, EarlierNodes earlierNodes, Ticker ticker) {
@@ -103,7 +103,7 @@ final class OrderGuard {
                     now.plusMillis(
                             Math.clamp(age / 2, PAUSE_MIN.toMillis(), PAUSE_MAX.toMillis())));
         }
-        if (!hasWarned.getAndSet(true)) {
+        if (warning.isDue()) {
             LOG.log(
                     Level.WARNING,
                     "{0} still waits in a queue; if nodes of 0.1.0 at commit 05b1fff7 share this"

@@ -33,6 +33,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Every public method of a DAO covers the children of a record, leaves them alone, or refuses. */
+@SuppressWarnings("deprecation") // The methods that skip absent values.
 class DaoMethodsTest {
 
     /** These neither read nor write a record. */

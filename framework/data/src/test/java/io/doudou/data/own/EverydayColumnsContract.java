@@ -49,6 +49,7 @@ import java.util.function.IntFunction;
 import java.util.stream.Stream;
 
 /** Generated keys, times of writes, arrays, converters and absent records, on each database. */
+@SuppressWarnings("deprecation") // The methods that skip absent values.
 abstract class EverydayColumnsContract {
 
     private static final Instant START = Instant.parse("2026-11-22T09:30:00Z");

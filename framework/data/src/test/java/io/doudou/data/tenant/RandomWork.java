@@ -29,6 +29,7 @@ import java.util.stream.LongStream;
  * One tenant's random calls of every DAO method, on keys that the other tenant uses too. Not
  * thread-safe.
  */
+@SuppressWarnings("deprecation") // The methods that skip absent values.
 final class RandomWork {
     private static final int KEYS = 12;
 

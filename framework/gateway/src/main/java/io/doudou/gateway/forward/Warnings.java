@@ -1,9 +1,9 @@
 package io.doudou.gateway.forward;
 
+import io.doudou.warning.WarnOnce;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /** Warnings that requests cause, each logged once. Thread-safe. */
 final class Warnings {
@@ -13,12 +13,10 @@ final class Warnings {
     /** Clients may choose the subjects. */
     private static final int SUBJECTS_MAX = 100;
 
-    private final Set<String> subjects = ConcurrentHashMap.newKeySet();
+    private final WarnOnce subjects = new WarnOnce(SUBJECTS_MAX);
 
     void once(String subject, String format, Object... arguments) {
-        if (subjects.size() < SUBJECTS_MAX
-                && !subjects.contains(subject)
-                && subjects.add(subject)) {
+        if (subjects.isDue(subject)) {
             LOG.log(Level.WARNING, format, arguments);
         }
     }

@@ -1,7 +1,7 @@
 package io.doudou.gateway.routing;
 
-import io.doudou.registry.Canary;
 import io.doudou.registry.Service;
+import io.doudou.registry.canary.Canary;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

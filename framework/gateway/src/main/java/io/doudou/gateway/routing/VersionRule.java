@@ -1,6 +1,6 @@
 package io.doudou.gateway.routing;
 
-import io.doudou.registry.Canary;
+import io.doudou.registry.canary.Canary;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.doudou.http.broker;
 
 import io.doudou.broker.Broker;
-import io.doudou.broker.Courier;
 import io.doudou.broker.DeadLetterStore;
 import io.doudou.broker.DeadLetters;
 import io.doudou.broker.DirectDelivery;
+import io.doudou.broker.Dispatcher;
 import io.doudou.broker.Message;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
@@ -52,7 +52,7 @@ public final class HttpBroker implements Broker {
 
     private final Registry registry;
     private final Supplier<String> address;
-    private final Courier.Office dispatchContext;
+    private final Dispatcher.Context dispatchContext;
     private final Publishing publishing;
     private final Map<String, SubscriberEndpoint> endpoints = new ConcurrentHashMap<>();
 
@@ -77,7 +77,7 @@ public final class HttpBroker implements Broker {
         this.registry = registry;
         this.address = address;
         this.publishing = new Publishing(registry, clients, random, ticker);
-        this.dispatchContext = new Courier.Office(publishing::publish, ticker, random);
+        this.dispatchContext = new Dispatcher.Context(publishing::publish, ticker, random);
     }
 
     @Override

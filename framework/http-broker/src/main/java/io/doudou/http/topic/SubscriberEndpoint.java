@@ -1,6 +1,5 @@
 package io.doudou.http.topic;
 
-import io.doudou.broker.Courier;
 import io.doudou.broker.DeadLetterStore;
 import io.doudou.broker.DeadLetters;
 import io.doudou.broker.Delivery;
@@ -57,7 +56,7 @@ public final class SubscriberEndpoint {
     private final LinkedHashMap<String, FutureTask<Receipt>> attempts = new LinkedHashMap<>();
 
     public SubscriberEndpoint(
-            Courier.Office office,
+            Dispatcher.Context dispatchContext,
             String topic,
             Receiver receiver,
             SubscriptionOptions options,
@@ -67,7 +66,7 @@ public final class SubscriberEndpoint {
         this.receiver = receiver;
         this.turns = new Turns(topic, options);
         this.announcements = announcements;
-        this.dispatcher = new Dispatcher(office, topic, this::receive, options, store);
+        this.dispatcher = new Dispatcher(dispatchContext, topic, this::receive, options, store);
         dispatcher.whenUnreadable(this::unreadable);
     }
 

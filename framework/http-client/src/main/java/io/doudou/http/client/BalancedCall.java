@@ -5,8 +5,8 @@ import io.doudou.fault.ServiceException;
 import io.doudou.http.Outgoing;
 import io.doudou.http.socket.Failover;
 import io.doudou.http.socket.TimeLimit;
-import io.doudou.registry.Canary;
 import io.doudou.registry.Node;
+import io.doudou.registry.canary.Canary;
 
 import org.jspecify.annotations.Nullable;
 

@@ -7,6 +7,7 @@ import io.doudou.registry.Node;
 import io.doudou.registry.Service;
 import io.doudou.selector.Selector;
 import io.doudou.time.Ticker;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -14,7 +15,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
@@ -34,7 +34,7 @@ final class CalledMethod {
     private final Selector ofSubset;
     private final Ticker ticker;
     private final AtomicLong attempts = new AtomicLong();
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
     private final AtomicReference<Candidates> last;
 
     /**
@@ -141,7 +141,7 @@ final class CalledMethod {
         var endpoints = view.versions().stream().flatMap(version -> version.endpoints().stream());
         if (!view.nodes().isEmpty()
                 && endpoints.anyMatch(each -> each.name().startsWith(prefix))
-                && !hasWarned.getAndSet(true)) {
+                && warning.isDue()) {
             LOG.log(
                     Level.WARNING,
                     "no node of {0} announces {1}; unless the method was renamed, deploy a version"

@@ -1,7 +1,7 @@
 package io.doudou.http.client;
 
-import io.doudou.registry.Canary;
 import io.doudou.registry.Node;
+import io.doudou.registry.canary.Canary;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

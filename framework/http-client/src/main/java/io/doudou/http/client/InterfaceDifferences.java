@@ -8,6 +8,7 @@ import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.text.MeantRoute;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
+import io.doudou.warning.WarnOnce;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +16,6 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Collection;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * Tolerates the differences between a client's interface and its service's that only later defaults
@@ -46,7 +45,7 @@ final class InterfaceDifferences {
     private final boolean retriesByName;
     private final boolean refusesConstants;
     private final boolean refusesSegments;
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+    private final WarnOnce warned = new WarnOnce(WARNINGS_MAX);
 
     InterfaceDifferences(String service, Settings settings) {
         this.service = service;
@@ -106,7 +105,7 @@ final class InterfaceDifferences {
     }
 
     private void warn(String format, Outgoing request, String place) {
-        if (warned.size() < WARNINGS_MAX && warned.add(request.name() + format)) {
+        if (warned.isDue(request.name() + format)) {
             LOG.log(Level.WARNING, format, request.name(), service, place);
         }
     }

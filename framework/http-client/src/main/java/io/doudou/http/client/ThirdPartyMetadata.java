@@ -6,10 +6,10 @@ import io.doudou.http.ClientOptions;
 import io.doudou.http.text.ServiceList;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Keeps the metadata of a call, such as its tenant, from third parties: the {@code @Remote}
@@ -24,7 +24,7 @@ final class ThirdPartyMetadata {
     private final Settings settings;
     private final ServiceList listed;
     private final boolean withholds;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
 
     ThirdPartyMetadata(String service, Settings settings) {
         this.service = service;
@@ -50,7 +50,7 @@ final class ThirdPartyMetadata {
                 || AccessOptions.forwardsTo(name, settings)) {
             return false;
         }
-        if (!hasWarned.getAndSet(true)) {
+        if (warning.isDue()) {
             LOG.log(
                     Level.WARNING,
                     withholds

@@ -13,6 +13,7 @@ import io.doudou.http.loop.HandlerThreads;
 import io.doudou.http.loop.WatchedRoute;
 import io.doudou.http.text.Percent;
 import io.doudou.protocol.Head;
+import io.doudou.warning.WarnOnce;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +24,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Finds the handler of each request: that of a route, or one that refuses the request through the
@@ -42,7 +42,7 @@ public class Dispatcher {
     private RequestProtocols protocols = RequestProtocols.NONE;
     private @Nullable Fallback fallback;
     private boolean hasPublicRoutes;
-    private final AtomicBoolean hasReportedClosed = new AtomicBoolean();
+    private final WarnOnce warningOfClosed = new WarnOnce();
     private final Filters filters;
     private final HandlerThreads threads;
     private final String root;
@@ -211,7 +211,7 @@ public class Dispatcher {
                 || redirectsToAdmitted(method, target, headers)) {
             return found;
         }
-        if (!hasPublicRoutes && !isRefusal(found) && !hasReportedClosed.getAndSet(true)) {
+        if (!hasPublicRoutes && !isRefusal(found) && warningOfClosed.isDue()) {
             LOG.log(
                     Level.WARNING,
                     "a gateway asks for {0}, and gets a 404, because this program has no public"

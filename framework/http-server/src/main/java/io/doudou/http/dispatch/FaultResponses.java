@@ -10,12 +10,12 @@ import io.doudou.fault.ServiceException;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.http.ErrorForm;
-import io.doudou.http.FaultTexts;
 import io.doudou.http.Headers;
 import io.doudou.http.Request;
 import io.doudou.http.RequestEnd;
 import io.doudou.http.Response;
 import io.doudou.http.filter.Decompression;
+import io.doudou.http.language.FaultTexts;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.IdempotencyKey;
 import io.doudou.http.text.Overload;
@@ -100,7 +100,7 @@ public record FaultResponses(
                 form,
                 invalidStatus,
                 upstream,
-                texts.forCaller(headers),
+                texts.forCaller(headers.first("Accept-Language").orElse("")),
                 outages);
     }
 

@@ -10,7 +10,6 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Surface;
-import io.doudou.http.UnroutedFilter;
 import io.doudou.http.filter.Compression;
 import io.doudou.http.filter.Decompression;
 import io.doudou.http.filter.Ranges;
@@ -21,6 +20,7 @@ import io.doudou.http.overload.Gate;
 import io.doudou.http.overload.GateFilter;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.http.text.Percent;
+import io.doudou.http.unrouted.UnroutedFilter;
 import io.doudou.memory.Decoding;
 
 import org.jspecify.annotations.Nullable;

@@ -1,11 +1,11 @@
 package io.doudou.http.dispatch;
 
 import io.doudou.fault.Fault;
+import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 
 /**
  * Recognizes another service's complaint about a request of this program. It names parameters and
@@ -19,7 +19,7 @@ public final class UpstreamRefusals {
             Set.of("request.invalid", "route.unknown", "method.not-allowed", "procedure.unknown");
 
     private final boolean isBinding;
-    private final AtomicBoolean hasWarned = new AtomicBoolean();
+    private final WarnOnce warning = new WarnOnce();
 
     /**
      * @param isBinding false for a program with earlier defaults, which passes them on
@@ -33,7 +33,7 @@ public final class UpstreamRefusals {
         if (fault.service().isEmpty() || !CODES.contains(fault.code())) {
             return false;
         }
-        if (!isBinding && !hasWarned.getAndSet(true)) {
+        if (!isBinding && warning.isDue()) {
             LOG.log(
                     Level.WARNING,
                     "{0} refused a request of this program with {1}, which is passed on to the"

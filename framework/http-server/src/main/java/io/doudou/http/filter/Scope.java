@@ -13,7 +13,7 @@ import io.doudou.http.items.ItemFormat;
 import io.doudou.http.text.HeaderNames;
 import io.doudou.http.wire.PlaceholderParent;
 import io.doudou.http.wire.ScopeHeaders;
-import io.doudou.registry.Canary;
+import io.doudou.registry.canary.Canary;
 import io.doudou.time.Ticker;
 
 import java.util.LinkedHashMap;

@@ -33,6 +33,7 @@ import io.doudou.protocol.Procedure;
 import io.doudou.protocol.Value;
 import io.doudou.protocol.ValuesAsJson;
 import io.doudou.stream.Source;
+import io.doudou.warning.WarnOnce;
 
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +42,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
@@ -51,7 +51,7 @@ import java.util.function.Supplier;
  * @param protocol that calls it
  * @param endpoint the route behind its filters
  * @param match null when it is called by its name
- * @param hasWarned whether the loss of a status or a header was logged
+ * @param warning of the loss of a status or a header
  */
 record RouteProcedure(
         String name,
@@ -60,7 +60,7 @@ record RouteProcedure(
         Endpoint endpoint,
         Supplier<ServiceShapes> descriptors,
         @Nullable RouteMatch match,
-        AtomicBoolean hasWarned)
+        WarnOnce warning)
         implements Procedure {
 
     private static final Body.Bytes NOTHING = new Body.Bytes(new byte[] {'{', '}'});
@@ -75,7 +75,7 @@ record RouteProcedure(
             Endpoint endpoint,
             Supplier<ServiceShapes> descriptors,
             @Nullable RouteMatch match) {
-        this(name, service, protocol, endpoint, descriptors, match, new AtomicBoolean());
+        this(name, service, protocol, endpoint, descriptors, match, new WarnOnce());
     }
 
     /** A procedure that is called at the path of its route. */
@@ -124,7 +124,7 @@ record RouteProcedure(
         if (!protocol.isCallWithHeaders()
                 && outcome instanceof Outcome.Done done
                 && done.headers().get(HeaderNames.REPLY_STATUS) != null
-                && !hasWarned.getAndSet(true)) {
+                && warning.isDue()) {
             System.getLogger(RouteProcedure.class.getName())
                     .log(
                             Level.WARNING,

@@ -1,5 +1,6 @@
 package io.doudou.testkit.silence;
 
+import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -8,7 +9,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Forwards connections to a loopback port, and can stop that without closing them. Thread-safe. */
+/**
+ * Forwards connections to a loopback port. It can fall silent without closing them, cut them, or
+ * refuse new ones. Thread-safe.
+ */
 public final class SilentRelay implements AutoCloseable {
 
     private static final int BUFFER_BYTES = 16 << 10;
@@ -18,6 +22,7 @@ public final class SilentRelay implements AutoCloseable {
     private final AtomicInteger silences = new AtomicInteger();
     private volatile int target;
     private volatile boolean isSilent;
+    private volatile boolean isRefusing;
 
     /** Listens on a free port. */
     public SilentRelay(int target) throws IOException {
@@ -60,45 +65,70 @@ public final class SilentRelay implements AutoCloseable {
         target = port;
     }
 
+    /** Sets whether new connections end at once. */
+    public void refuse(boolean isRefusing) {
+        this.isRefusing = isRefusing;
+    }
+
+    /** Closes the open connections; clients may connect again. */
+    public synchronized void cut() throws IOException {
+        for (Socket socket; (socket = sockets.poll()) != null; ) {
+            socket.close();
+        }
+    }
+
     private void accept() {
         while (!listener.isClosed()) {
             try {
-                var client = listener.accept();
-                sockets.add(client);
-                int era = silences.get();
-                if (!isSilent) {
-                    var server = new Socket(InetAddress.getLoopbackAddress(), target);
-                    sockets.add(server);
-                    Thread.startVirtualThread(() -> forward(client, server, era));
-                    Thread.startVirtualThread(() -> forward(server, client, era));
-                }
+                connect(listener.accept());
             } catch (IOException unanswered) {
                 // The relay is closed, or the server is down.
             }
         }
     }
 
+    private synchronized void connect(Socket client) throws IOException {
+        if (isRefusing || listener.isClosed()) {
+            client.close();
+            return;
+        }
+        sockets.add(client);
+        int era = silences.get();
+        if (!isSilent) {
+            var server = new Socket(InetAddress.getLoopbackAddress(), target);
+            sockets.add(server);
+            Thread.startVirtualThread(() -> forward(client, server, era));
+            Thread.startVirtualThread(() -> forward(server, client, era));
+        }
+    }
+
     private void forward(Socket from, Socket to, int era) {
-        var buffer = new byte[BUFFER_BYTES];
-        try {
+        try (Closeable _ = () -> passOnEnd(to, era)) {
             to.setTcpNoDelay(true);
             var in = from.getInputStream();
+            var buffer = new byte[BUFFER_BYTES];
             for (int n = in.read(buffer); n >= 0 && silences.get() == era; n = in.read(buffer)) {
                 to.getOutputStream().write(buffer, 0, n);
-            }
-            if (silences.get() == era) {
-                to.close();
             }
         } catch (IOException ended) {
             // Either side has closed the connection.
         }
     }
 
+    private void passOnEnd(Socket to, int era) throws IOException {
+        if (silences.get() == era) {
+            to.close();
+        }
+    }
+
+    /** Closes all connections and accepts no more: what the server sees of a crash. */
+    public void unplug() throws IOException {
+        listener.close();
+        cut();
+    }
+
     @Override
     public void close() throws IOException {
-        listener.close();
-        for (var socket : sockets) {
-            socket.close();
-        }
+        unplug();
     }
 }

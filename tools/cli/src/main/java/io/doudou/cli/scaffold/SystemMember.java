@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -126,15 +127,33 @@ public final class SystemMember {
         LoginMark.addToMember(system, system.root().resolve(name), terminal);
     }
 
-    /** Adds the service that stores users and signs their tokens. Its key is left empty. */
-    public void addAccounts() throws IOException {
+    /**
+     * Adds the service that stores users and signs their tokens. Its key is left empty.
+     *
+     * @param hasCookie whether it also logs browsers in
+     */
+    public void addAccounts(boolean hasCookie) throws IOException {
         var program =
                 program(
                         "Main",
                         FIRST_SERVICE_PORT,
                         Skeleton.part("accounts-env"),
                         List.of(DATA, Features.PASSWORD_HASHES));
-        addModule(name, skeleton().listing("accounts-index").files(), program);
+        var parts =
+                Map.of(
+                        "importInterface",
+                        "import io.doudou.service.Delete;\n",
+                        "importImplementation",
+                        "import io.doudou.security.TokenCookie;\n",
+                        "sessionInterface",
+                        "\n" + Skeleton.part("accounts-session-interface.txt"),
+                        "sessionImplementation",
+                        "\n" + Skeleton.part("accounts-session-implementation.txt"));
+        var skeleton = skeleton().listing("accounts-index");
+        for (var part : parts.entrySet()) {
+            skeleton = skeleton.with(part.getKey(), hasCookie ? part.getValue() : "");
+        }
+        addModule(name, skeleton.files(), program);
     }
 
     /** Marks the example methods as public, unless another service's would have the same paths. */

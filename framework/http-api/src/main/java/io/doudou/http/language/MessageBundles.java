@@ -1,4 +1,4 @@
-package io.doudou.http;
+package io.doudou.http.language;
 
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /** Finds and caches the files of the bundle {@code ValidationMessages}. Thread-safe. */
-final class MessageBundles {
+public final class MessageBundles {
 
     private static final Logger LOG = System.getLogger(MessageBundles.class.getName());
     private static final String BUNDLE = "/ValidationMessages";
@@ -36,7 +36,7 @@ final class MessageBundles {
     /**
      * @param resources opens a file of the service, or gives null
      */
-    MessageBundles(Function<String, @Nullable InputStream> resources) {
+    public MessageBundles(Function<String, @Nullable InputStream> resources) {
         this.resources = resources;
     }
 
@@ -46,7 +46,7 @@ final class MessageBundles {
      *
      * @param accepted the header {@code Accept-Language}; empty if there is none
      */
-    List<Properties> of(String accepted) {
+    public List<Properties> of(String accepted) {
         var found = new ArrayList<Properties>();
         for (var locale : languages(accepted)) {
             if (!locale.getCountry().isEmpty()) {

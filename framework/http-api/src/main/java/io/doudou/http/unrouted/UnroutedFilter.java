@@ -1,12 +1,11 @@
-package io.doudou.http;
+package io.doudou.http.unrouted;
 
-import io.doudou.api.Internal;
+import io.doudou.http.Filter;
 
 /**
  * Implemented by the {@code around} of a {@link Surface.Mount} that also wants the requests that
  * match no route.
  */
-@Internal
 public interface UnroutedFilter {
 
     /** The filter for one such request, whose method is any text of its client. */

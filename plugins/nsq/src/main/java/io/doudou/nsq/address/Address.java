@@ -1,4 +1,4 @@
-package io.doudou.nsq;
+package io.doudou.nsq.address;
 
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -8,33 +8,24 @@ import java.util.regex.Pattern;
  *
  * @param host a name or an IP address; that of version 6 is in brackets
  */
-record Address(String host, int port, int httpPort) {
+public record Address(String host, int port, int httpPort) {
 
     private static final Pattern FORM =
             Pattern.compile("(\\[[0-9a-fA-F:.]+]|[A-Za-z0-9.-]+)(?::(\\d{1,5})(?:/(\\d{1,5}))?)?");
     private static final int DEFAULT_PORT = 4150;
     private static final int PORT_MAX = 65535;
 
-    static boolean isValid(String text) {
+    public static boolean isValid(String text) {
         return parse(text).isPresent();
     }
 
-    static Address of(String text) {
+    public static Address of(String text) {
         return parse(text)
                 .orElseThrow(
                         () ->
                                 new IllegalArgumentException(
                                         "the address of nsqd is \"%s\", but must be like 10.0.0.5:4150"
                                                 .formatted(text)));
-    }
-
-    /** The address by which an nsqd describes itself, to nsqlookupd and at {@code /info}. */
-    static Address announcedIn(Json server) {
-        var host = server.text("broadcast_address");
-        return new Address(
-                host.contains(":") ? "[" + host + "]" : host,
-                (int) server.number("tcp_port"),
-                (int) server.number("http_port"));
     }
 
     private static Optional<Address> parse(String text) {

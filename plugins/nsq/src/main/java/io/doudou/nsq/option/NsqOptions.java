@@ -1,6 +1,7 @@
-package io.doudou.nsq;
+package io.doudou.nsq.option;
 
 import io.doudou.api.Api;
+import io.doudou.nsq.address.Address;
 import io.doudou.option.Option;
 import io.doudou.plugin.PluginOptions;
 

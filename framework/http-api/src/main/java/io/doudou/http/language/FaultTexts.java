@@ -1,6 +1,5 @@
-package io.doudou.http;
+package io.doudou.http.language;
 
-import io.doudou.api.Internal;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Problem;
 
@@ -18,7 +17,6 @@ import java.util.regex.Pattern;
  * languages. The key of a fault is its code; that of a problem is its English text, or one of
  * {@link ProblemKeys}. Thread-safe.
  */
-@Internal
 public final class FaultTexts {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$?\\{([^{}]+)}");
@@ -42,8 +40,8 @@ public final class FaultTexts {
     }
 
     /** The texts for a request with these headers. */
-    public FaultTexts forCaller(Headers headers) {
-        return new FaultTexts(bundles, headers.first("Accept-Language").orElse(""));
+    public FaultTexts forCaller(String acceptLanguage) {
+        return new FaultTexts(bundles, acceptLanguage);
     }
 
     /** The fault with all texts that the bundle has. */

@@ -1,4 +1,4 @@
-package io.doudou.http;
+package io.doudou.http.language;
 
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
-package io.doudou.registry;
+package io.doudou.registry.canary;
 
-import io.doudou.api.Internal;
+import io.doudou.registry.Node;
 
 import java.math.BigDecimal;
 import java.util.List;
@@ -18,7 +18,6 @@ import java.util.stream.Collectors;
  * @param share of the calls without the tag, in hundredths of a percent
  * @param tag the value of {@link #HEADER} whose calls they all want; may be empty
  */
-@Internal
 public record Canary(int share, String tag) {
 
     /** The share of all calls. */

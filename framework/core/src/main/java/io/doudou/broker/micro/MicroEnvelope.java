@@ -1,13 +1,10 @@
-package io.doudou.broker;
+package io.doudou.broker.micro;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
-
-import io.doudou.api.Internal;
 
 import java.util.Arrays;
 
 /** Tells go-micro's envelope from other JSON: it has {@code Header}, {@code Body}, and no more. */
-@Internal
 public final class MicroEnvelope {
 
     private static final byte[] HEADER = "\"Header\"".getBytes(US_ASCII);
