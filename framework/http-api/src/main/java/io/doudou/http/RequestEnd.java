@@ -27,6 +27,8 @@ public final class RequestEnd {
     private volatile boolean isClientGone;
     private volatile @Nullable Supplier<@Nullable Fault> protocolFault;
 
+    private volatile Runnable atBrokenBody = () -> {};
+
     private RequestEnd() {}
 
     /** Creates the end of the request with these headers. Their copies share it. */
@@ -70,6 +72,16 @@ public final class RequestEnd {
                     fault.code().equals("client.gone") || fault.code().equals("request.cancelled");
             default -> false;
         };
+    }
+
+    /** Sets what runs if the body of the response fails after its status was sent. */
+    public void whenBodyBreaks(Runnable action) {
+        atBrokenBody = action;
+    }
+
+    /** Notes that the client gets only a part of the body, through no fault of its own. */
+    public void bodyBroke() {
+        atBrokenBody.run();
     }
 
     /** Sets the source of {@link #protocolFault}. */

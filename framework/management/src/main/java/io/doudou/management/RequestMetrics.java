@@ -159,6 +159,10 @@ final class RequestMetrics {
                 return atEnd(response, () -> count(status(end), took, now));
             }
             count(response.status(), took, now);
+            if (response.body() instanceof Body.Stream) {
+                // Counted a second time, because a long download must not be missing until its end.
+                end.whenBodyBreaks(() -> count(500, took, ticker.nanos()));
+            }
             return response;
         }
 

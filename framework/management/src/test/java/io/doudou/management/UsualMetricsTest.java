@@ -1,11 +1,24 @@
 package io.doudou.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.doudou.app.Application;
+import io.doudou.http.Body;
+import io.doudou.http.Route;
+import io.doudou.http.Routes;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
+import java.util.OptionalLong;
 
 /** Requests and the JVM have the names that dashboards for Micrometer ask for. */
 class UsualMetricsTest {
@@ -46,6 +59,33 @@ class UsualMetricsTest {
                         COUNT
                                 + "{method=\"GET\",outcome=\"CLIENT_ERROR\",status=\"404\",uri=\"NOT_FOUND\"}"
                                 + " 2");
+    }
+
+    @Test
+    void aBodyThatBreaksOffCountsAsAServerError() throws Exception {
+        var broken = InputStream.nullInputStream();
+        broken.close();
+        var body = new Body.Stream(OptionalLong.empty(), broken);
+        var export = Route.of("Export", "GET", "/export", _ -> Shop.json("").with(body));
+
+        try (var app =
+                Application.onFreePort(Shop.managed())
+                        .serve(Routes.of("exports", Shop.class).route(export))
+                        .start()) {
+            assertThatThrownBy(() -> read(app, "/export")).isInstanceOf(IOException.class);
+
+            assertThat(read(app, "/go-doudou/prometheus"))
+                    .contains("status=\"500\",uri=\"/export\"} 1");
+        }
+    }
+
+    private static String read(Application app, String path) throws Exception {
+        try (var http = HttpClient.newHttpClient()) {
+            return http.send(
+                            HttpRequest.newBuilder(URI.create(app.address() + path)).build(),
+                            BodyHandlers.ofString())
+                    .body();
+        }
     }
 
     @Test

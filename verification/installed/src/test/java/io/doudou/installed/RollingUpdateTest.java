@@ -93,6 +93,12 @@ class RollingUpdateTest {
         beginWith("991f2194");
     }
 
+    @Test
+    @Tag("long")
+    void theSameHoldsBesideNodesOfRelease040() throws Exception {
+        beginWith("0aeb14f4d");
+    }
+
     private void beginWith(String commit) throws Exception {
         var zip = ReleaseZip.of(commit);
         // As the manual says, a team raises the defaults after the update.

@@ -346,6 +346,7 @@ final class ServerExchange implements NearDeadlines.Watched {
             } else {
                 LOG.log(Level.ERROR, message, failure);
             }
+            request.end().bodyBroke();
             streamed.abort();
         }
     }

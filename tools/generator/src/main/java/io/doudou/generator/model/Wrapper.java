@@ -29,6 +29,7 @@ public record Wrapper(
      * An enum in a column.
      *
      * @param field the one with {@code @EnumeratedValue}; empty for the constant's position
+     * @param positions the names of the constants in order, if their positions are stored
      */
-    public record ByConstant(String field) implements Form {}
+    public record ByConstant(String field, List<String> positions) implements Form {}
 }

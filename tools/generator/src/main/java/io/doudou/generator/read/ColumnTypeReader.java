@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 
 import javax.lang.model.element.AnnotationMirror;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
@@ -187,8 +188,19 @@ record ColumnTypeReader(
                         new Wrapper(
                                 JavaNames.of(type),
                                 List.of(),
-                                new Wrapper.ByConstant(field),
+                                new Wrapper.ByConstant(
+                                        field, field.isEmpty() ? positions(type) : List.of()),
                                 List.of()));
+    }
+
+    private static List<String> positions(TypeElement type) {
+        var constants =
+                type.getEnclosedElements().stream()
+                        .filter(it -> it.getKind() == ElementKind.ENUM_CONSTANT)
+                        .toList();
+        return EclipseElements.inOrder(constants).stream()
+                .map(it -> it.getSimpleName().toString())
+                .toList();
     }
 
     private TypeUse converted(

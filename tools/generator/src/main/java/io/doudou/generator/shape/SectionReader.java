@@ -20,6 +20,7 @@ import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.model.Verb;
 import io.doudou.generator.model.Wire;
+import io.doudou.generator.model.Wrapper;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -266,6 +267,7 @@ public final class SectionReader {
                         .flag(Attribute.OPTIONAL, isOptional)
                         .flag(Attribute.DEPRECATED, column.origin().isDeprecated())
                         .add(Attribute.ENCODING, sql.type())
+                        .add(Attribute.ENCODING, ordinals(column.use().type()))
                         .add(
                                 Attribute.LIMITS,
                                 size.length() == 0 ? "" : "max-size:" + size.length())
@@ -291,6 +293,17 @@ public final class SectionReader {
                         : ValueText.type(new TypeUse(column.use().type(), false, List.of())),
                 Member.NO_NUMBER,
                 attributes.map());
+    }
+
+    /** Another order of these constants would give the stored numbers another meaning. */
+    private static String ordinals(Type type) {
+        var wrappers = type instanceof Type.Scalar scalar ? scalar.wrappers() : List.<Wrapper>of();
+        for (var wrapper : wrappers) {
+            if (wrapper.form() instanceof Wrapper.ByConstant(_, var names) && !names.isEmpty()) {
+                return "ordinals:" + String.join("/", names);
+            }
+        }
+        return "";
     }
 
     private Block type(Declaration declaration) {
