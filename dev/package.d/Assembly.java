@@ -29,9 +29,6 @@ final class Assembly {
     private void copySourceFiles() throws IOException {
         copy("dev/release", "");
         copy("LICENSE", "LICENSE");
-        copy("CHANGELOG.md", "CHANGELOG.md");
-        copy("docs", "docs");
-        copy("docs/guides/install.md", "README.md");
         copy("dev/jdk", "lib/jdk");
         copy("examples/Hello.java", "examples/Hello.java");
         copy("examples/hello/src/main", "examples/hello/src/main");

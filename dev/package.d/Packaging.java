@@ -3,8 +3,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * The steps of {@code dev/package} that read or write POMs, jars and the zip. The script compiles
- * this folder before anything is built, so it may use only the JDK.
+ * The steps of {@code dev/package} that read or write POMs, jars, pages and the zip. The script
+ * compiles this folder before anything is built, so it may use only the JDK.
  */
 final class Packaging {
 
@@ -23,6 +23,7 @@ final class Packaging {
                 case "set-version" -> new Versions(build).set();
                 case "write-projects" -> new MavenProjects(build).write();
                 case "assemble" -> new Assembly(build).write();
+                case "write-manual" -> new Manual(build).write();
                 case "zip" -> new Zip(build).write(Path.of(arguments[5]));
                 default -> throw new Refused("there is no step " + arguments[4]);
             }

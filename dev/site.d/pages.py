@@ -16,7 +16,6 @@ import reference
 # Code comes first, so that a link inside of it stays as it is.
 CODE_OR_LINK = re.compile(r"^```.*?^```$|`[^`\n]*`|]\((?![a-z]+:|#)([^)#\s]+)(#[^)\s]*)?\)", re.MULTILINE | re.DOTALL)
 PICTURES = (".png", ".svg")
-MOVED = "\n\nThis page is now ["
 UNSEARCHED = "---\nsearch:\n  exclude: true\nhide:\n  - toc\n---\n\n"
 
 
@@ -29,9 +28,6 @@ class Pages:
 
     def stage(self):
         self.add("README.md")
-        # No page links to those that only say where a page is now.
-        for page in Path("docs").glob("*.md"):
-            self.add(page.as_posix())
 
     def add(self, path):
         """Stages a file or folder unless that was done, and returns the name of its page."""
@@ -56,7 +52,7 @@ class Pages:
 
     def manual(self, path, text):
         text = CODE_OR_LINK.sub(lambda found: self.link(path, found) if found[1] else found[0], text)
-        return (UNSEARCHED if MOVED in text else "") + reference.linked(path, text)
+        return reference.linked(path, text)
 
     def link(self, path, found):
         target = posixpath.normpath(posixpath.join(posixpath.dirname(path), found[1]))

@@ -2,17 +2,21 @@ package io.doudou.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.util.stream.Collectors.toMap;
+
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Checks the indexes of the manual, from which {@code dev/site} makes its navigation. */
+/** Checks the indexes from which {@code dev/site} makes its navigation, and its redirects. */
 class IndexTest {
 
     private static final Path MANUAL = SourceTree.ROOT.resolve("docs");
     private static final Path INDEX = MANUAL.resolve("README.md");
     private static final Path DECISIONS = MANUAL.resolve("decisions/README.md");
+    private static final Pattern REDIRECT = Pattern.compile("(?m)^\"(.+\\.md)\" = \"(.+)\"$");
 
     /** Messages, settings files and outbox rows of releases up to 0.3.0 name these pages. */
     private static final String NAMED_BY_RELEASES =
@@ -27,7 +31,6 @@ class IndexTest {
         var missing =
                 SourceTree.documents().stream()
                         .filter(page -> page.startsWith(MANUAL) && !page.equals(INDEX))
-                        .filter(page -> !isSignpost(SourceTree.read(page)))
                         .filter(page -> !isListed(page, INDEX) && !isListed(page, DECISIONS))
                         .map(SourceTree::relative)
                         .toList();
@@ -38,14 +41,25 @@ class IndexTest {
     }
 
     @Test
-    void pagesThatReleasesNameSayWhereTheyAreNow() {
+    void theSiteRedirectsThePagesThatReleasesName() {
         assertThat(NAMED_BY_RELEASES.split("\\s+"))
-                .allMatch(name -> isSignpost(SourceTree.read(MANUAL.resolve(name + ".md"))));
+                .allSatisfy(name -> assertThat(redirects()).containsKey("docs/" + name + ".md"));
     }
 
-    /** Whether the text only says where a page is now. */
-    static boolean isSignpost(String page) {
-        return page.matches("# .*\\n\\nThis page is now \\[.*\\n");
+    @Test
+    void everyRedirectLeadsFromAFreePathToAPage() {
+        assertThat(redirects())
+                .allSatisfy(
+                        (from, to) -> {
+                            assertThat(SourceTree.ROOT.resolve(from)).doesNotExist();
+                            assertThat(SourceTree.ROOT.resolve(to)).isRegularFile();
+                        });
+    }
+
+    private static Map<String, String> redirects() {
+        return REDIRECT.matcher(SourceTree.read("dev/site.d/zensical.toml"))
+                .results()
+                .collect(toMap(row -> row.group(1), row -> row.group(2)));
     }
 
     private static boolean isListed(Path page, Path index) {

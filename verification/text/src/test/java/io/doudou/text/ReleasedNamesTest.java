@@ -63,8 +63,13 @@ class ReleasedNamesTest {
     /** Up to 0.3.0, the manual had no folders. */
     private static Optional<String> listing(String release, String path) {
         return ReleaseHistory.file(release, path.replace("reference/", ""))
-                .filter(page -> !IndexTest.isSignpost(page))
+                .filter(page -> !isSignpost(page))
                 .or(() -> ReleaseHistory.file(release, path));
+    }
+
+    /** Some releases have, at the old path, a text that only says where the page is now. */
+    private static boolean isSignpost(String page) {
+        return page.matches("# .*\\n\\nThis page is now \\[.*\\n");
     }
 
     private static Set<String> lost(
