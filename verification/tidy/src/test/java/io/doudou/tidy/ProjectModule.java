@@ -55,6 +55,7 @@ record ProjectModule(
                             "task",
                             "time",
                             "transport",
+                            "warning",
                             "wellknown")
                     .with(JACKSON);
 
