@@ -63,6 +63,7 @@ class LoansTest {
         // endregion
     }
 
+    // region: settings
     private static Settings settings(TokenIssuer issuer) {
         var environment =
                 Map.of(
@@ -72,4 +73,5 @@ class LoansTest {
                         "GDD_LOGIN_AUDIENCE", "library");
         return Settings.load(new String[0], environment, Path.of(""));
     }
+    // endregion
 }

@@ -24,6 +24,8 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 
 /** Nodes of the orders on real ports, with one database, and a login without passwords. */
 final class MarketNodes implements AutoCloseable {
@@ -56,7 +58,12 @@ final class MarketNodes implements AutoCloseable {
     }
 
     Application start(int port) {
-        var app = Application.with(settings.with(HttpOptions.PORT, port));
+        return start(UnaryOperator.identity(), port, _ -> {});
+    }
+
+    Application start(UnaryOperator<Settings> change, int port, Consumer<Application> setup) {
+        var app = Application.with(change.apply(settings).with(HttpOptions.PORT, port));
+        setup.accept(app);
         nodes.add(app);
         return StoredOrders.open(app).serve(pages()).start();
     }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.app.Application;
 import io.doudou.call.Caller;
 import io.doudou.call.Tenant;
+import io.doudou.http.AccessOptions;
+import io.doudou.http.Filter;
 
 import market.Orders.NewOrder;
 
@@ -20,6 +22,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Over the network, only a verified login decides the tenant. */
 class TenantOfRequestTest {
@@ -27,7 +30,7 @@ class TenantOfRequestTest {
 
     @AutoClose private final MarketNodes nodes = new MarketNodes();
     @AutoClose private final HttpClient http = HttpClient.newHttpClient();
-    private final Application app = nodes.start(0);
+    private Application app = nodes.start(0);
     private final Caller ada = Caller.named("ada").withTenant(Tenant.of("teahouse"));
 
     TenantOfRequestTest() throws Exception {}
@@ -88,6 +91,41 @@ class TenantOfRequestTest {
                 .contains("request.forged");
         assertThat(foreignLogin.statusCode()).isEqualTo(403);
         assertThat(foreignLogin.headers().firstValue("Set-Cookie")).isEmpty();
+    }
+
+    @Test
+    void aFilterChoosesNoOtherTenantForACallerThatHasOne() throws Exception {
+        Filter byHost = (request, next) -> Tenant.of("teahouse").call(() -> next.handle(request));
+        app = nodes.start(UnaryOperator.identity(), 0, node -> node.filter(byHost));
+
+        assertThat(get(ada)).contains("Sencha");
+        assertThat(get(Caller.named("staff"))).contains("Sencha");
+        assertThat(get(Caller.named("eve").withTenant(Tenant.of("bakery"))))
+                .contains("tenant.denied");
+    }
+
+    @Test
+    void namesakesOfTwoTenantsHaveTheirOwnRateLimits() throws Exception {
+        app = nodes.start(settings -> settings.with(AccessOptions.RATE_CALLER, "1/h"), 0, _ -> {});
+
+        assertThat(get(ada)).contains("Sencha");
+        assertThat(get(ada)).contains("rate.exceeded");
+        assertThat(get(ada.withTenant(Tenant.of("bakery")))).isEqualTo("null");
+    }
+
+    @Test
+    void theCookieWorksBehindAProxyThatEndsTlsAndIsNotListed() throws Exception {
+        var login =
+                request("/session?teahouse")
+                        .POST(BodyPublishers.noBody())
+                        .header("X-Forwarded-Proto", "https");
+        var cookie = send(login).headers().firstValue("Set-Cookie").orElseThrow();
+        var order = request("/orders/1").header("Cookie", cookie.split(";", 2)[0]);
+        var page = app.address().replace("http:", "https:");
+
+        assertThat(cookie).startsWith("__Host-").endsWith("Secure");
+        assertThat(send(order.setHeader("Origin", page)).body()).contains("Sencha");
+        assertThat(send(order.setHeader("Origin", page + "0")).body()).contains("request.forged");
     }
 
     private String get(Caller caller, String... headers) throws Exception {

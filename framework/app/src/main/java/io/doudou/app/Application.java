@@ -109,6 +109,7 @@ public final class Application implements AutoCloseable, ServiceClients {
                                 memory, settings, plugins, protocols, random, ticker);
         observers.tracing().ifPresent(connections.clients().filters()::trace);
         connections.clients().filters().limitCertificateTo(credentials::isOwnThread);
+        credentials.ofCertificate().ifPresent(connections.clients().filters()::add);
         this.lifecycle = new Lifecycle(connections.registry());
         this.host = Host.current(launch);
         this.resources = new ProgramResources(connections);

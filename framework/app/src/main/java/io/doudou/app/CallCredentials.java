@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -163,11 +164,7 @@ final class CallCredentials implements CallFilter {
         if (actsAsProgram(caller, service)) {
             identify(attempt);
         }
-        if (!isThirdParty(service)) {
-            Attribution.of(CallScope.current())
-                    .sentTenant()
-                    .ifPresent(tenant -> attempt.header(Attribution.TENANT_HEADER, tenant.id()));
-        }
+        nameTenant(attempt);
         switch (credential(caller, service)) {
             case OF_SERVICE -> withServiceLogin(attempt, next);
             case OF_CALLER -> {
@@ -195,6 +192,25 @@ final class CallCredentials implements CallFilter {
                     explainRefusal(attempt, whyNoToken(caller));
                 }
             }
+        }
+    }
+
+    /** A program that has only a client certificate needs this filter in place of the whole. */
+    Optional<CallFilter> ofCertificate() {
+        CallFilter filter =
+                (attempt, next) -> {
+                    if (!setsHeaders()) {
+                        nameTenant(attempt);
+                    }
+                    next.run();
+                };
+        return hasCertificate ? Optional.of(filter) : Optional.empty();
+    }
+
+    private void nameTenant(Attempt attempt) {
+        var tenant = Attribution.of(CallScope.current()).sentTenant();
+        if (tenant.isPresent() && !isThirdParty(attempt.service())) {
+            attempt.header(Attribution.TENANT_HEADER, tenant.get().id());
         }
     }
 

@@ -3,6 +3,8 @@ package io.doudou.call;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.api.Internal;
+import io.doudou.option.Settings;
+import io.doudou.release.StricterRule;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +20,11 @@ import java.util.Optional;
  * no client can set these.
  *
  * @param cause the name of the user behind work that runs as the program; empty if there is none
- * @param isActorSent whether events name the actor; false in projects with earlier defaults
+ * @param isActorSent whether events name the actor, as the application that has admitted the
+ *     request says; null if the defaults of the process decide
  */
 @Internal
-public record Attribution(@Nullable Tenant tenant, String cause, boolean isActorSent) {
+public record Attribution(@Nullable Tenant tenant, String cause, @Nullable Boolean isActorSent) {
     /** The header of calls and events. Its ending marks a credential, so it is never metadata. */
     public static final String TENANT_HEADER = "Doudou-Tenant-Authorization";
 
@@ -31,7 +34,7 @@ public record Attribution(@Nullable Tenant tenant, String cause, boolean isActor
     /** Longer names are not sent; OpenID Connect allows 255 characters. */
     private static final int ACTOR_CHARS_MAX = 1000;
 
-    static final Attribution NONE = new Attribution(null, "", true);
+    static final Attribution NONE = new Attribution(null, "", null);
 
     public static Attribution of(CallScope scope) {
         return MetadataWithCaller.attributionOf(scope.metadata());
@@ -47,7 +50,7 @@ public record Attribution(@Nullable Tenant tenant, String cause, boolean isActor
         var tenant = tenantIn(headers.getOrDefault(TENANT_HEADER, "")).orElse(null);
         try {
             return new Attribution(
-                    tenant, URLDecoder.decode(headers.getOrDefault(ACTOR_HEADER, ""), UTF_8), true);
+                    tenant, URLDecoder.decode(headers.getOrDefault(ACTOR_HEADER, ""), UTF_8), null);
         } catch (IllegalArgumentException malformed) {
             return NONE.withTenant(tenant);
         }
@@ -61,10 +64,7 @@ public record Attribution(@Nullable Tenant tenant, String cause, boolean isActor
     /** The headers of a message that is published in this scope. */
     public static Map<String, String> headers(CallScope scope) {
         var own = of(scope);
-        var actor =
-                own.isActorSent
-                        ? scope.actor().filter(it -> it.length() <= ACTOR_CHARS_MAX)
-                        : Optional.<String>empty();
+        var actor = scope.actor().filter(it -> it.length() <= ACTOR_CHARS_MAX && own.sendsActor());
         if (own.tenant == null && actor.isEmpty()) {
             return Map.of();
         }
@@ -84,7 +84,7 @@ public record Attribution(@Nullable Tenant tenant, String cause, boolean isActor
     }
 
     public Attribution withActorSent(boolean isSent) {
-        return isSent == isActorSent ? this : new Attribution(tenant, cause, isSent);
+        return Objects.equals(isSent, isActorSent) ? this : new Attribution(tenant, cause, isSent);
     }
 
     /** The program goes on with the work of the caller before it; any other caller begins anew. */
@@ -92,7 +92,7 @@ public record Attribution(@Nullable Tenant tenant, String cause, boolean isActor
         if (after.equals(Caller.PROGRAM)) {
             return before.isKnown() ? new Attribution(tenant, before.name(), isActorSent) : this;
         }
-        return of(after).withActorSent(isActorSent);
+        return isActorSent == null ? of(after) : of(after).withActorSent(isActorSent);
     }
 
     /**
@@ -123,5 +123,14 @@ public record Attribution(@Nullable Tenant tenant, String cause, boolean isActor
                         scope.traceParent(),
                         scope.traceState(),
                         MetadataWithCaller.with(scope.metadata(), this));
+    }
+
+    private boolean sendsActor() {
+        return isActorSent != null ? isActorSent : OfProcess.SENDS_ACTOR;
+    }
+
+    /** Searches the defaults when they are first needed. */
+    private static final class OfProcess {
+        static final boolean SENDS_ACTOR = StricterRule.ACTORS_IN_EVENTS.binds(Settings.none());
     }
 }

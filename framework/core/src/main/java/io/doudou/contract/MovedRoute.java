@@ -10,7 +10,8 @@ import java.util.stream.Stream;
  * understand. Behind a gateway, that breaks nothing.
  *
  * @param name that of the break which its removal is to the service that had it
- * @param service the service that has it now; empty for a table, which moves in the same way
+ * @param service the service that has it now; empty for a table or a queue, which move in the same
+ *     way
  */
 public record MovedRoute(String name, String service) {
 
@@ -140,6 +141,15 @@ public record MovedRoute(String name, String service) {
                 .map(it -> it.split(MOVED, 2))
                 .map(it -> new MovedRoute(it[0], it[1]))
                 .toList();
+    }
+
+    public boolean isQueue() {
+        return name.startsWith(Words.of(StoredName.Kind.QUEUE) + ":");
+    }
+
+    /** Whether this is why the module that had it has such a break. */
+    public boolean explains(Break found) {
+        return found.name().equals(name) && (found.isRemoval() || isQueue());
     }
 
     /** As the file lists it. */

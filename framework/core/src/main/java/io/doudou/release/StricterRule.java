@@ -200,7 +200,8 @@ public enum StricterRule {
     ONCE_CHAINS(
             "0.5.0",
             "no error, but other keys: with @Once or once(), the keys of calls and the ids of"
-                    + " events are the same in each attempt"),
+                    + " events are the same in each attempt, and metadata such as org tells tenants"
+                    + " apart"),
     ENUMERATED_VALUES(
             "0.5.0",
             "no error, but other values: a column stores the @EnumeratedValue of a constant, not"
@@ -208,7 +209,8 @@ public enum StricterRule {
     ACTORS_IN_EVENTS(
             "0.5.0",
             "no error, but another header: an event has the name of the user whose request caused"
-                    + " it");
+                    + " it"),
+    MIGRATION_VERSIONS("0.5.0", "two migrations with one version");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

@@ -1,10 +1,13 @@
 package io.doudou.stream;
 
+import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
+import io.doudou.call.Tenant;
 import io.doudou.fault.Cancelled;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -19,6 +22,10 @@ import java.util.concurrent.locks.LockSupport;
 final class ProducedSource<T> implements Source<T> {
 
     private final Producer<T> producer;
+
+    /** That of the work which created the source; the reader may work for another. */
+    private final Optional<Tenant> tenant = Tenant.find();
+
     private final Queue<Event<T>> made = new ConcurrentLinkedQueue<>();
 
     /** Values in {@link #made}. */
@@ -66,7 +73,10 @@ final class ProducedSource<T> implements Source<T> {
             throw new IllegalStateException("the source is closed");
         }
         if (thread == null) {
-            var scope = CallScope.current();
+            var reading = CallScope.current();
+            var scope =
+                    tenant.map(it -> Attribution.of(reading).withTenant(it).in(reading))
+                            .orElse(reading);
             Runnable run = () -> scope.call(this::run);
             var made = Thread.ofVirtual().name("doudou-source").unstarted(run);
             thread = made;

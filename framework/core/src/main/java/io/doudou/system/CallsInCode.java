@@ -76,11 +76,11 @@ final class CallsInCode {
             return index < operands.size() ? operands.get(index) : Value.UNKNOWN;
         }
 
-        /** Whether it names the queue of listeners or of options, in its second operand. */
+        /** Whether it names the queue of listeners or of options, in its last operand. */
         boolean namesQueue() {
             return owner.startsWith("io.doudou.broker.")
                     && (name.equals("queue") || name.equals("exactQueue"))
-                    && operands.size() == 2;
+                    && (operands.size() == 2 || (operands.size() == 1 && result.equals(owner)));
         }
     }
 

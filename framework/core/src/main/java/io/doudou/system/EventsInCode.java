@@ -43,7 +43,7 @@ final class EventsInCode {
     /** Notes a call, and returns the topics of its result. */
     Value read(Call call) {
         if (call.namesQueue()) {
-            addQueues(call.operand(0).topics(), call.operand(1));
+            addQueues(call.operand(0).topics(), call.operands().getLast());
         }
         if (call.owner().endsWith("Topics")) {
             return readGenerated(call);

@@ -35,7 +35,7 @@ public final class NamesInCode {
 
     private Value read(Call call) {
         if (call.namesQueue()) {
-            add(StoredName.Kind.QUEUE, call.operand(1));
+            add(StoredName.Kind.QUEUE, call.operands().getLast());
         } else if (call.is(JOB, "onOneNode")) {
             add(StoredName.Kind.JOB, call.operand(0));
         }

@@ -3,6 +3,7 @@ package io.doudou.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.call.Tenant;
 import io.doudou.fault.Fault;
 
 import org.junit.jupiter.api.RepeatedTest;
@@ -16,6 +17,16 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
 class SourceTest {
+
+    @Test
+    void theProducerWorksForTheTenantThatCreatedTheSource() {
+        Source.Producer<String> tenant = sink -> sink.put(Tenant.current().id());
+        try (var ofBakery = Tenant.of("bakery").call(() -> Source.from(tenant));
+                var ofNone = Source.from(tenant)) {
+            assertThat(Tenant.of("teahouse").call(ofBakery::next)).isEqualTo("bakery");
+            assertThat(Tenant.of("teahouse").call(ofNone::next)).isEqualTo("teahouse");
+        }
+    }
 
     @Test
     void valuesComeInOrderAndThenNothingMore() {

@@ -52,7 +52,7 @@ public final class MyBatisPlugin implements Interceptor {
                     target instanceof Executor executor
                             && executor.getTransaction() instanceof JdbcTransaction transaction
                             && transaction.getConnection().isWrapperFor(LentConnection.class);
-            return isShared ? Plugin.wrap(target, this) : target;
+            return isShared ? Plugin.wrap(Plugin.wrap(target, new MyBatisTenants()), this) : target;
         } catch (SQLException failure) {
             throw new TransactionException(
                     "cannot begin a transaction: " + failure.getMessage(), failure);

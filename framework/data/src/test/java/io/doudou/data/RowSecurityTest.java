@@ -14,6 +14,11 @@ import io.doudou.data.tenant.Note;
 import io.doudou.data.tenant.NoteDao;
 import io.doudou.testkit.LogLines;
 
+import org.apache.ibatis.annotations.Select;
+import org.apache.ibatis.mapping.Environment;
+import org.apache.ibatis.session.Configuration;
+import org.apache.ibatis.session.SqlSessionFactoryBuilder;
+import org.apache.ibatis.transaction.jdbc.JdbcTransactionFactory;
 import org.flywaydb.core.Flyway;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -105,6 +110,29 @@ class RowSecurityTest {
                     database.transaction(
                             Transaction.PLAIN.isolated(Transaction.Isolation.REPEATABLE_READ),
                             () -> texts(database)));
+        }
+    }
+
+    interface NoteMapper {
+        @Select("select text from note")
+        List<String> texts();
+    }
+
+    @Test
+    void aSessionOfMyBatisShowsATenantNoRowsFromItsCache() {
+        try (var database = openAsOwner()) {
+            var configuration =
+                    new Configuration(
+                            new Environment(
+                                    "notes", new JdbcTransactionFactory(), database.dataSource()));
+            configuration.addMapper(NoteMapper.class);
+            configuration.addInterceptor(new MyBatisPlugin());
+
+            try (var session = new SqlSessionFactoryBuilder().build(configuration).openSession()) {
+                var notes = session.getMapper(NoteMapper.class);
+                assertThat(Tenant.of("a").call(notes::texts)).containsExactly("of a");
+                assertThat(Tenant.of("b").call(notes::texts)).containsExactly("of b");
+            }
         }
     }
 

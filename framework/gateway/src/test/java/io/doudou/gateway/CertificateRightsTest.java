@@ -10,6 +10,7 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 import io.doudou.app.Application;
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
+import io.doudou.call.Tenant;
 import io.doudou.client.RemoteServices;
 import io.doudou.fault.Fault;
 import io.doudou.gateway.Ledger.Visit;
@@ -41,8 +42,10 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** With mutual TLS, a certificate is the caller only for its program's own work. */
 class CertificateRightsTest {
@@ -126,6 +129,42 @@ class CertificateRightsTest {
                 assertThat(Caller.UNKNOWN.call(client::visit)).isEqualTo(ANONYMOUS);
             }
         }
+    }
+
+    @Test
+    void aProgramWithOnlyACertificateNamesItsTenant() {
+        var seen = new AtomicReference<Optional<Tenant>>();
+        var service =
+                CLUSTER.alone(
+                        asServer(
+                                Map.of(
+                                        "GDD_LOGIN_CERTIFICATES",
+                                        "shop=program",
+                                        "GDD_LOGIN_TENANT_ROLE",
+                                        "program")));
+        service.filter(
+                (request, next) -> {
+                    seen.set(Tenant.find());
+                    return next.handle(request);
+                });
+        service.serve(
+                        LedgerRoutes.of(
+                                LedgerClient.of(
+                                        CLUSTER.alone(
+                                                asClient(Map.of("LEDGER", ledger.address()))))))
+                .start();
+        var worker =
+                CLUSTER.alone(
+                        asClient(
+                                Map.of(
+                                        "LEDGER",
+                                        service.address(),
+                                        "GDD_LOGIN_FORWARD",
+                                        "ledger")));
+
+        Caller.PROGRAM.run(() -> Tenant.of("bakery").run(LedgerClient.of(worker)::visit));
+
+        assertThat(seen.get()).contains(Tenant.of("bakery"));
     }
 
     @Test

@@ -88,9 +88,14 @@ record CookieAuthenticator(TokenAuthenticator tokens, SameSite sites)
         if (!exchange.sites().isOwn(request)) {
             throw SameSite.forged();
         }
-        // Behind a proxy that is not listed as trusted, only the page's origin tells of TLS.
+        // Behind a proxy that is not listed as trusted, only headers tell of TLS. A client that
+        // forges them changes only its own cookie.
         boolean isSecure =
                 request.scheme().equals("https")
+                        || request.headers()
+                                .first("X-Forwarded-Proto")
+                                .orElse("")
+                                .startsWith("https")
                         || request.headers().first("Origin").orElse("").startsWith("https:");
         exchange.cookie()
                 .set(

@@ -83,7 +83,17 @@ final class SameSite {
         return request.headers()
                 .first("Sec-Fetch-Site")
                 .map(OWN::contains)
-                .orElseGet(() -> origin.isEmpty() || origin.equals(request.origin()));
+                .orElseGet(() -> origin.isEmpty() || isOfThisHost(origin.get(), request));
+    }
+
+    /** A proxy that is not listed as trusted may have ended the page's TLS. */
+    private static boolean isOfThisHost(String origin, Request request) {
+        return request.origin()
+                .filter(
+                        own ->
+                                origin.equals(own)
+                                        || origin.equals(own.replaceFirst("^http:", "https:")))
+                .isPresent();
     }
 
     private static boolean isLink(Request request) {

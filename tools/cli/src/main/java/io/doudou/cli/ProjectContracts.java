@@ -15,6 +15,7 @@ import io.doudou.contract.Break;
 import io.doudou.contract.Contract;
 import io.doudou.contract.MigrationVersions;
 import io.doudou.contract.MovedRoute;
+import io.doudou.release.StricterRule;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -56,7 +57,7 @@ final class ProjectContracts {
         SystemSettings.restore(context);
         var services = build(context.services(), context);
         for (var service : services) {
-            refuseClashingMigrations(service);
+            refuseClashingMigrations(service, context.terminal());
             new ProjectContracts(context, ModuleContract.of(service.project())).release();
             Manifests.comingName(service.project().home()).ifPresent(context.terminal()::warning);
         }
@@ -89,13 +90,17 @@ final class ProjectContracts {
     }
 
     /** The generator reports these too, but Maven does not run it for a new resource alone. */
-    private static void refuseClashingMigrations(Service service) {
+    private static void refuseClashingMigrations(Service service, Terminal terminal) {
         for (var module : service.project().modules()) {
             try {
                 var clashes = MigrationVersions.clashes(module.resources());
-                if (!clashes.isEmpty()) {
+                if (!clashes.isEmpty()
+                        && ModuleContract.of(service.project()).stream()
+                                .anyMatch(
+                                        it -> it.hasDefaultsOf(StricterRule.MIGRATION_VERSIONS))) {
                     throw new Failure(module.name() + " cannot be released", clashes);
                 }
+                clashes.forEach(terminal::warning);
             } catch (IOException broken) {
                 throw new Failure("cannot read " + module.resources() + ": " + broken, broken);
             }
@@ -193,13 +198,18 @@ final class ProjectContracts {
     }
 
     private Stream<Break> breaksBesideMoves(ModuleContract module) {
-        var moved = moved(module).stream().map(MovedRoute::name).toList();
-        return module.breaks().stream()
-                .filter(it -> !(it.isRemoval() && moved.contains(it.name())));
+        return module.breaksBeside(moved(module)).stream();
     }
 
     private void printMove(MovedRoute moved) {
         terminal.blank();
+        if (moved.isQueue()) {
+            terminal.line(terminal.bold("Moved: " + moved.name()));
+            terminal.line(
+                    "  Its events wait for the new service, unless the old one has subscribed at"
+                        + " its own outbox: let those end first. The ids of once() do not move.");
+            return;
+        }
         if (moved.service().isEmpty()) {
             terminal.line(terminal.bold("Moved: the table " + moved.name()));
             terminal.line(

@@ -103,6 +103,26 @@ class GrowingSystemTest {
 
     @Test
     @Tag("thorough")
+    void aQueueMovesToAServiceThatLackedIt() throws IOException {
+        var kitchen = Files.readString(main("kitchen"));
+        var delivery = Files.readString(main("delivery"));
+        var subscribe =
+                "app.subscribe(\"paid\", _ -> {},"
+                        + " io.doudou.broker.SubscriptionOptions.queue(\"mailer\")); return app";
+        Files.writeString(main("kitchen"), kitchen.replace("return app", subscribe));
+        succeeds("", "svc contract");
+
+        Files.writeString(main("kitchen"), kitchen);
+        assertThat(run("", "svc contract").output()).contains("--accept queue:mailer");
+
+        Files.writeString(main("delivery"), delivery.replace("return app", subscribe));
+        assertThat(succeeds("", "svc contract"))
+                .contains("Moved: queue:mailer")
+                .doesNotContain("forget");
+    }
+
+    @Test
+    @Tag("thorough")
     void aRouteMovesUnlessItChanges() throws IOException {
         succeeds("", "svc init orders");
         succeeds("orders", "add kitchen");

@@ -9,6 +9,7 @@ import io.doudou.generator.read.Nesting;
 import io.doudou.generator.read.OutdatedTypes;
 import io.doudou.generator.read.PackedReader;
 import io.doudou.generator.read.SourceFiles;
+import io.doudou.release.StricterRule;
 
 import java.io.IOException;
 import java.util.LinkedHashSet;
@@ -210,8 +211,14 @@ public final class DoudouProcessor extends AbstractProcessor {
                         .findFirst();
         var resources = place.flatMap(folders::resources);
         if (resources.isPresent()) {
+            // A Flyway of the program's own may choose among such files by their suffix.
+            var defaults = ProcessorOptions.read(processingEnv.getOptions()).defaults();
+            var kind =
+                    StricterRule.MIGRATION_VERSIONS.binds(defaults)
+                            ? Diagnostic.Kind.ERROR
+                            : Diagnostic.Kind.WARNING;
             for (var clash : MigrationVersions.clashes(resources.get())) {
-                reporter.error(clash, place.orElseThrow());
+                reporter.report(kind, clash, place.orElseThrow());
             }
         }
     }

@@ -160,10 +160,23 @@ class PartialBuildTest {
         assertThat(compile(classes, "Main")).isEmpty();
 
         Files.createFile(folder.resolve("V02.0__coupon.sql"));
-        assertThat(compile(classes, "Main"))
+        assertThat(compileMain("0.5.0").errors())
                 .singleElement()
                 .asString()
                 .contains("V02.0__coupon.sql and V2__gift.sql", "the next free number");
+        assertThat(compileMain("0.4.0").errors())
+                .as("earlier defaults only warn")
+                .containsExactly(":-1 warnings found and -Werror specified");
+    }
+
+    private Compilation compileMain(String defaults) throws IOException {
+        return Compilation.of(
+                JAVAC,
+                List.of(source("Main")),
+                classes,
+                "-sourcepath",
+                "",
+                "-Adoudou.defaults=" + defaults);
     }
 
     @Test

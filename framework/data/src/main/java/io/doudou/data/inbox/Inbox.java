@@ -6,10 +6,12 @@ import io.doudou.call.once.OnceKey;
 import io.doudou.call.once.OnceScope;
 import io.doudou.call.once.OnceStore;
 import io.doudou.data.Database;
+import io.doudou.data.Housekeeping;
 import io.doudou.data.Transaction;
 import io.doudou.figure.Metric;
 import io.doudou.health.Check;
 import io.doudou.health.Resource;
+import io.doudou.release.StricterRule;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
@@ -53,12 +55,13 @@ public final class Inbox implements Resource, OnceStore {
     private final Transaction terms;
     private final Map<String, Transaction> ownTerms = new ConcurrentHashMap<>();
     private final Set<String> handlers = ConcurrentHashMap.newKeySet();
-    private final Tenants tenants = new Tenants();
+    private final Tenants tenants;
     private volatile boolean isStarted;
 
     private Inbox(Database database, Transaction terms, Boundary boundary, Ticker ticker) {
         this.database = database;
         this.terms = terms;
+        this.tenants = new Tenants(StricterRule.ONCE_CHAINS.binds(Housekeeping.settings(database)));
         this.workers = new Workers(ticker);
         this.schema = new InboxSchema(database);
         this.transactions =
@@ -131,7 +134,8 @@ public final class Inbox implements Resource, OnceStore {
     /**
      * Names metadata that tells tenants apart, before the application starts. Names that contain
      * {@code tenant}, and {@code org} or {@code organization} with or without {@code x-} and {@code
-     * -id}, always do.
+     * -id}, do so with the defaults of 0.5.0; with earlier ones only {@code tenant} in these forms
+     * does.
      *
      * @return this inbox
      */

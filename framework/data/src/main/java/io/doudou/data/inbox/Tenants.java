@@ -2,7 +2,11 @@ package io.doudou.data.inbox;
 
 import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
+import io.doudou.release.StricterRule;
+import io.doudou.warning.WarnOnce;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
@@ -19,7 +23,22 @@ final class Tenants {
     private static final Pattern USUAL =
             Pattern.compile(".*tenant.*|(x-)?org(ani[sz]ation)?([-_.]?id)?");
 
+    /** What the manual of earlier releases calls a tenant. */
+    private static final Pattern CERTAIN = Pattern.compile("(x-)?tenant([-_.]?id)?");
+
+    private static final Logger LOG = System.getLogger(Inbox.class.getName());
+
+    private final boolean guesses;
+    private final WarnOnce uncounted = new WarnOnce();
     private final Set<String> names = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param guesses false for a project with earlier defaults, whose repeats may differ in such
+     *     metadata
+     */
+    Tenants(boolean guesses) {
+        this.guesses = guesses;
+    }
 
     void add(String name) {
         names.add(name.toLowerCase(Locale.ROOT));
@@ -36,7 +55,7 @@ final class Tenants {
                 .forEach(
                         (key, value) -> {
                             var name = key.toLowerCase(Locale.ROOT);
-                            if (names.contains(name) || USUAL.matcher(name).matches()) {
+                            if (isTenant(name)) {
                                 found.put(name, value);
                             }
                         });
@@ -47,5 +66,23 @@ final class Tenants {
         return found.entrySet().stream()
                 .map(it -> it.getKey() + "=" + it.getValue().length() + ":" + it.getValue())
                 .collect(Collectors.joining());
+    }
+
+    private boolean isTenant(String name) {
+        if (names.contains(name) || CERTAIN.matcher(name).matches()) {
+            return true;
+        }
+        boolean isUsual = USUAL.matcher(name).matches();
+        if (isUsual && !guesses && uncounted.isDue(name)) {
+            LOG.log(
+                    Level.WARNING,
+                    "calls and events with one key are repeats, whatever their metadata {0} is; if"
+                        + " it tells tenants apart, call Inbox.tenantIn (it counts by itself from"
+                        + " {1} {2} on)",
+                    name,
+                    StricterRule.PROPERTY,
+                    StricterRule.ONCE_CHAINS.since());
+        }
+        return isUsual && guesses;
     }
 }

@@ -255,6 +255,29 @@ abstract class OwnTermsContract {
     }
 
     @Test
+    void withEarlierDefaultsARepeatMayHaveMetadataThatOnlyResemblesATenant() throws Exception {
+        try (var earlier = Databases.withDefaults("0.4.0", url);
+                var own = Inbox.of(earlier);
+                var log = new LogLines(Inbox.class)) {
+            var results = new ArrayList<String>();
+            for (var name : List.of("org", "x-tenant")) {
+                for (var value : List.of("sales", "support")) {
+                    results.add(
+                            CallScope.NONE
+                                    .with(name, value)
+                                    .call(() -> Keys.run(own, call(name), () -> value)));
+                }
+            }
+
+            assertThat(results)
+                    .containsExactly("done sales", "repeated sales", "done sales", "done support");
+            assertThat(log.with("tenantIn")).singleElement().asString().contains("org");
+        }
+        assertThat(as("org", "sales", call("new"))).isEqualTo("done sales");
+        assertThat(as("org", "support", call("new"))).isEqualTo("done support");
+    }
+
+    @Test
     void aTenantFindsTheKeysOfANodeThatKnowsNoTenantsAndThatNodeFindsTheirs() throws Exception {
         for (var key : List.of(call("earlier"), event("earlier"))) {
             assertThat(Keys.run(inbox, key, () -> "earlier")).isEqualTo("done earlier");

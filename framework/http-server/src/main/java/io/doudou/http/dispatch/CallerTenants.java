@@ -4,8 +4,11 @@ import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
 import io.doudou.fault.Fault;
+import io.doudou.http.Access;
 import io.doudou.http.AccessOptions;
+import io.doudou.http.Handler;
 import io.doudou.http.Request;
+import io.doudou.http.Route;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
 
@@ -42,7 +45,7 @@ record CallerTenants(String claim, String role, boolean isActorSent) {
                 request.headers().first(Attribution.TENANT_HEADER).flatMap(Attribution::tenantIn);
         var own = caller.tenant();
         if (own.isPresent() && !chosen.or(() -> sent).orElse(own.get()).equals(own.get())) {
-            throw new Fault(403, "tenant.denied", "The caller belongs to another tenant.");
+            throw denied();
         }
         var tenant =
                 own.or(() -> chosen)
@@ -52,6 +55,29 @@ record CallerTenants(String claim, String role, boolean isActorSent) {
                 .withTenant(tenant.orElse(null))
                 .withActorSent(isActorSent)
                 .in(scope);
+    }
+
+    /**
+     * The handler behind a program's filters, which run after {@link #scope}. They may choose any
+     * tenant for a public route, but none other than the caller's for the rest.
+     */
+    static Handler behindFilters(Route route, Handler handler) {
+        if (route.access().orElse(Access.ANYONE).equals(Access.ANYONE)) {
+            return handler;
+        }
+        return request -> {
+            var scope = CallScope.current();
+            var own = scope.caller().tenant();
+            var chosen = Attribution.of(scope).sentTenant();
+            if (own.isPresent() && chosen.isPresent() && !own.equals(chosen)) {
+                throw denied();
+            }
+            return handler.handle(request);
+        };
+    }
+
+    private static Fault denied() {
+        return new Fault(403, "tenant.denied", "The caller belongs to another tenant.");
     }
 
     private Caller withClaimed(Caller caller) {

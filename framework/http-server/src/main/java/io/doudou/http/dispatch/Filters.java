@@ -113,7 +113,8 @@ public final class Filters {
         for (var filter : around.outer()) {
             outer.add(filter.apply(route));
         }
-        var inside = decompressed(route, BinaryBodies.around(route, around(inner, innermost)));
+        var checked = inner.isEmpty() ? innermost : CallerTenants.behindFilters(route, innermost);
+        var inside = decompressed(route, BinaryBodies.around(route, around(inner, checked)));
         var keyed = route.isOnce() ? ArrivedKey.around(inside) : inside;
         var handler = around(List.of(shedding(route), admission(route)), keyed);
         return around(outer, around(standard, catchingFailures(route, handler, this::instance)));

@@ -1,6 +1,7 @@
 package io.doudou.http.dispatch;
 
 import io.doudou.call.Caller;
+import io.doudou.call.Tenant;
 import io.doudou.http.AccessOptions;
 import io.doudou.http.Request;
 import io.doudou.http.Route;
@@ -126,7 +127,9 @@ record RateLimits(
             return null;
         }
         var clientKey =
-                principal.isKnown() ? "@" + principal.name() : clientKey(request.remoteAddress());
+                principal.isKnown()
+                        ? principal.tenant().map(Tenant::id).orElse("") + " @" + principal.name()
+                        : clientKey(request.remoteAddress());
         var ofAll = caller.map(limit -> limit.take(clientKey)).orElse(null);
         var ofRoute = routes.get(route.method() + " " + route.path());
         return tighter(ofAll, ofRoute == null ? null : ofRoute.take(clientKey));

@@ -138,7 +138,8 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
                 : Contract.FIRST_FORMAT;
     }
 
-    private boolean hasDefaultsOf(StricterRule rule) {
+    /** Whether its classes were compiled with defaults that have this rule. */
+    public boolean hasDefaultsOf(StricterRule rule) {
         if (!Files.isDirectory(classes.resolve(CompiledDefaults.FOLDER))) {
             return false;
         }
@@ -164,7 +165,6 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
     /** As above, and notes the routes that other services have taken over. */
     public void write(List<MovedRoute> moved) {
         var next = next();
-        var names = moved.stream().map(MovedRoute::name).toList();
         var notes =
                 Stream.concat(next.ordered().stream(), moved.stream().map(MovedRoute::summary))
                         .toList();
@@ -173,31 +173,46 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
                                 next.sections(),
                                 next.format(),
                                 next.isHttpOnly(),
-                                noted(
-                                        released.accepted(),
-                                        breaks().stream()
-                                                .filter(
-                                                        it ->
-                                                                !(it.isRemoval()
-                                                                        && names.contains(
-                                                                                it.name())))
-                                                .toList()),
+                                noted(released.accepted(), breaksBeside(moved)),
                                 notes,
                                 next.names())
                         .text());
     }
 
-    /** Its public routes that one of these modules has now, and that would be breaks otherwise. */
+    /** The breaks that these moves do not explain. */
+    public List<Break> breaksBeside(List<MovedRoute> moved) {
+        return breaks().stream()
+                .filter(it -> moved.stream().noneMatch(move -> move.explains(it)))
+                .toList();
+    }
+
+    /**
+     * Its routes, tables and queues that one of these modules has now, and that would be breaks
+     * otherwise.
+     */
     public List<MovedRoute> movedTo(List<ModuleContract> all) {
-        var names = breaks().stream().filter(Break::isRemoval).map(Break::name).toList();
-        return MovedRoute.find(
+        var breaks = breaks();
+        var routes =
+                MovedRoute.find(
                         released,
                         current,
                         all.stream().map(ModuleContract::current).toList(),
-                        LocalDate.now(ZoneOffset.UTC))
-                .stream()
-                .filter(it -> names.contains(it.name()))
+                        LocalDate.now(ZoneOffset.UTC));
+        var queues =
+                released.names().isEmpty()
+                        ? Stream.<MovedRoute>empty()
+                        : all.stream().flatMap(ModuleContract::newQueues);
+        return Stream.concat(routes.stream(), queues)
+                .filter(move -> breaks.stream().anyMatch(move::explains))
+                .distinct()
                 .toList();
+    }
+
+    /** A queue that it had before is another one with the same name, of another topic. */
+    private Stream<MovedRoute> newQueues() {
+        return names().stream()
+                .filter(it -> it.kind() == StoredName.Kind.QUEUE && !released.names().contains(it))
+                .map(it -> new MovedRoute(it.toString(), ""));
     }
 
     /**
