@@ -1,7 +1,6 @@
 package io.doudou.broker;
 
 import io.doudou.api.Spi;
-import io.doudou.broker.Courier.Outcome;
 import io.doudou.fault.Cancelled;
 import io.doudou.fault.ServiceException;
 
@@ -56,7 +55,7 @@ public final class KeptMessages implements AutoCloseable {
     public boolean isProcessed(Message message) {
         isUnpublished = false;
         isRefused = false;
-        return dispatcher.deliver(message) != Outcome.RETURNED && !isUnpublished;
+        return dispatcher.deliver(message) != Courier.Outcome.RETURNED && !isUnpublished;
     }
 
     /**

@@ -1,7 +1,10 @@
 package io.doudou.benchmarks;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.http.Call;
 import io.doudou.http.Handler;
+import io.doudou.http.MediaType;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -9,7 +12,10 @@ import io.doudou.http.ServiceClient;
 
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.LongAdder;
 
 /** The user service with extra routes of limited capacity, for {@link OverloadBench}. */
 final class LimitedRoutes {
@@ -32,6 +38,9 @@ final class LimitedRoutes {
     /** Calls {@link #POOLED} of the next node. */
     static final String SECOND = "/second";
 
+    /** With one of those paths as its query: how often that handler has run. */
+    static final String RUNS = "/runs";
+
     private static final int POOL_SIZE = 8;
     private static final Duration COMPUTING = Duration.ofMillis(14);
     private static final int TRIAL_STEPS = 5_000_000;
@@ -46,17 +55,38 @@ final class LimitedRoutes {
      */
     static Routes of(ServiceClient next) {
         var steps = stepsFor(COMPUTING);
+        var runs = Map.of(FIRST, new LongAdder(), POOLED, new LongAdder());
         return UserServiceRoutes.of(new Users())
+                .route(
+                        Route.of(
+                                        RUNS,
+                                        "GET",
+                                        RUNS,
+                                        request ->
+                                                Response.of(
+                                                        200,
+                                                        "text/plain",
+                                                        ("\n" + runs.get(request.query()))
+                                                                .getBytes(UTF_8)))
+                                .producing(MediaType.ANY))
                 .route(get(COMPUTED, _ -> Response.of(compute(steps) == 0 ? 500 : 204)))
-                .route(get(POOLED, pooled(Duration.ofMillis(25))))
+                .route(get(POOLED, counted(runs, POOLED, pooled(Duration.ofMillis(25)))))
                 .route(get(SLOW, pooled(Duration.ofMillis(100))))
                 .route(get(FORWARDED, forwarding(next, SLOW)))
-                .route(get(FIRST, forwarding(next, SECOND)))
+                .route(get(FIRST, counted(runs, FIRST, forwarding(next, SECOND))))
                 .route(get(SECOND, forwarding(next, POOLED)));
     }
 
     private static Route get(String path, Handler handler) {
         return Route.of(path, "GET", path, handler).producingNothing();
+    }
+
+    private static Handler counted(Map<String, LongAdder> runs, String path, Handler handler) {
+        var count = Objects.requireNonNull(runs.get(path));
+        return request -> {
+            count.increment();
+            return handler.handle(request);
+        };
     }
 
     private static Handler pooled(Duration time) {

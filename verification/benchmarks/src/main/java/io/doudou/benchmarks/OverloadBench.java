@@ -110,14 +110,25 @@ record OverloadBench(Duration overload, Report report) {
 
     /** By how much the requests to the last service exceed those that the first has admitted. */
     private void retries(String name, ServerProcess first, ServerProcess last) throws IOException {
-        var calls =
-                metric(first, "http_requests_total", LimitedRoutes.FIRST)
-                        - metric(first, "doudou_http_shed_total", LimitedRoutes.FIRST);
-        var attempts = metric(last, "http_requests_total", LimitedRoutes.POOLED);
+        var calls = runs(first, LimitedRoutes.FIRST);
+        var attempts =
+                runs(last, LimitedRoutes.POOLED)
+                        + metric(last, "doudou_http_shed_total", LimitedRoutes.POOLED);
         report.line(
                 "  %.0f calls of the first service made %.0f requests to the last",
                 calls, attempts);
         report.result("overload." + name, Math.max(0, 100 * (attempts / calls - 1)));
+    }
+
+    /** The metrics of requests have only those refusals that have passed the filters. */
+    private static double runs(ServerProcess server, String path) throws IOException {
+        var request =
+                "GET %s?%s HTTP/1.1\r\nHost: %s\r\n\r\n"
+                        .formatted(LimitedRoutes.RUNS, path, server.address());
+        try (var connection = new PlainConnection(server.port(), Duration.ofMinutes(1))) {
+            return Double.parseDouble(
+                    connection.exchangeForText(request.getBytes(UTF_8)).lines().toList().getLast());
+        }
     }
 
     /** With Tomcat's default pool of platform threads. */
