@@ -29,10 +29,10 @@ class FootprintTest {
             """
             app app.feature broker call codec codec.binary fault gomicro gossip.discovery grpc
             health http http.client http.dispatch http.filter http.form http.inbound http.items
-            http.loop http.memory http.overload http.protocol http.retry http.server http.socket
+            http.language http.loop http.memory http.overload http.protocol http.retry http.server http.socket
             http.text http.wire log4j logback logging management mdns option option.folder outgoing plugin
             process protobuf protocol registry release release.start security stream system task time
-            transport websocket
+            transport warning websocket
             """;
 
     private final Path folder;

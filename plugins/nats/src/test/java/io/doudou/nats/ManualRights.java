@@ -45,7 +45,7 @@ final class ManualRights {
     private static String table() {
         try {
             var page = Files.readString(PAGE);
-            int start = page.indexOf("## Rights");
+            int start = page.indexOf("## Permissions");
             return page.substring(start, page.indexOf("\n## ", start));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

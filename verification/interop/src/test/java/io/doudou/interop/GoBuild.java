@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
 
 /**
@@ -34,6 +35,7 @@ final class GoBuild {
 
     private static final Path SOURCES = Path.of("src/test/go").toAbsolutePath();
     private static final Path BUILDS = Path.of("target/go").toAbsolutePath();
+    private static final Map<Path, Object> OF_THREADS = new ConcurrentHashMap<>();
 
     private final Path folder;
     private final Path program;
@@ -96,6 +98,13 @@ final class GoBuild {
      * @throws org.opentest4j.TestAbortedException when Go is missing
      */
     Path program() {
+        // A file lock makes other processes wait, but is refused to another thread of this one.
+        synchronized (OF_THREADS.computeIfAbsent(folder, _ -> new Object())) {
+            return builtUnderFileLock();
+        }
+    }
+
+    private Path builtUnderFileLock() {
         try {
             Files.createDirectories(folder);
             // Parallel test runs wait, so that none starts a half-built program.

@@ -95,10 +95,20 @@ public final class SilentRelay implements AutoCloseable {
         sockets.add(client);
         int era = silences.get();
         if (!isSilent) {
-            var server = new Socket(InetAddress.getLoopbackAddress(), target);
+            var server = toServer(client);
             sockets.add(server);
             Thread.startVirtualThread(() -> forward(client, server, era));
             Thread.startVirtualThread(() -> forward(server, client, era));
+        }
+    }
+
+    /** A client learns at once that the server is down, as it would without the relay. */
+    private Socket toServer(Socket client) throws IOException {
+        try {
+            return new Socket(InetAddress.getLoopbackAddress(), target);
+        } catch (IOException down) {
+            client.close();
+            throw down;
         }
     }
 
