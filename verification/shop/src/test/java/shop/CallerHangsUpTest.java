@@ -117,8 +117,7 @@ class CallerHangsUpTest {
                 eventually(() -> numbers(observer, WAITING).size() == 1);
                 others.removeAll(numbers(observer, WAITING));
             }
-            // The server keeps the session that waits, and the pool opens another.
-            eventually(() -> numbers(observer, SESSIONS).size() > POOL_SIZE);
+            eventually(() -> numbers(observer, WAITING).isEmpty());
             locker.rollback();
             eventually(() -> numbers(observer, SESSIONS).size() == POOL_SIZE);
             assertThat(numbers(observer, SESSIONS)).containsAll(others);

@@ -60,7 +60,10 @@ final class SilenceWatch {
 
     private final Map<Connection, WatchedConnection> connections = new ConcurrentHashMap<>();
 
-    /** The backends of connections that were closed here, which may still hold locks. */
+    /**
+     * The backends of connections that were closed during a wait. One that waits for a lock does
+     * not notice that, and keeps its own locks and its place among the server's connections.
+     */
     private final Queue<Backend> orphans = new ConcurrentLinkedQueue<>();
 
     private final AtomicLong opened = new AtomicLong();
@@ -85,12 +88,14 @@ final class SilenceWatch {
             var socket = login.socket().get();
             // The pool would test each of its idle connections for seconds.
             socket.afterTimeout(renewPool);
+            socket.afterAbandon(() -> login.backend().ifPresent(orphans::add));
             keepAlive(socket);
             connections.put(
                     login.connection(),
                     new WatchedConnection(opened.incrementAndGet(), socket, login.backend()));
             sampler.start();
             inquirer.start();
+            replaceOrphans(login);
         }
         boolean isWatched =
                 login.socket().isPresent()
@@ -103,6 +108,18 @@ final class SilenceWatch {
                     "with this socket factory, proxy or server, a database connection that falls"
                         + " silent may wait forever: set socketTimeout in the URL, above the time"
                         + " of your longest statement");
+        }
+    }
+
+    /**
+     * Before the pool lends the new connection. Callers that hang up could otherwise leave orphans
+     * faster than the inquirer ends them, until the server accepts no login.
+     */
+    private void replaceOrphans(DriverSource.Login login) {
+        try {
+            terminateOrphans(login);
+        } catch (SQLException failure) {
+            LOG.log(Level.DEBUG, "the session of a closed connection could not be ended", failure);
         }
     }
 

@@ -37,6 +37,7 @@ public final class WatchedSocket extends Socket {
     private volatile @Nullable String cutReason;
     private volatile boolean hasTimedOut;
     private volatile Runnable afterTimeout = () -> {};
+    private volatile Runnable afterAbandon = () -> {};
 
     WatchedSocket() {}
 
@@ -84,6 +85,14 @@ public final class WatchedSocket extends Socket {
         afterTimeout = action;
     }
 
+    /**
+     * Sets the action for when the socket is closed although its server still owes a response:
+     * after a timeout, or by an interrupt of the virtual thread that waits.
+     */
+    public void afterAbandon(Runnable action) {
+        afterAbandon = action;
+    }
+
     /** Closes the socket, so that its reads and writes fail with this reason. */
     public void cut(String reason) {
         cutReason = reason;
@@ -103,7 +112,11 @@ public final class WatchedSocket extends Socket {
 
     @Override
     public void close() throws IOException {
+        boolean isAbandoned = !isClosed() && (hasTimedOut || Thread.currentThread().equals(waiter));
         super.close();
+        if (isAbandoned) {
+            afterAbandon.run();
+        }
         if (hasTimedOut) {
             hasTimedOut = false;
             afterTimeout.run();

@@ -45,6 +45,8 @@ class HangUpTest {
             "select pid from pg_stat_activity"
                     + " where datname = current_database() and backend_type = 'client backend'";
 
+    private static final String SLEEPING = SESSIONS + " and wait_event = 'PgSleep'";
+
     @Test
     void anH2FileStaysOpen(@TempDir Path folder) throws Exception {
         hangUpAtRandom("jdbc:h2:file:" + folder.resolve("db") + ";DATABASE_TO_LOWER=TRUE");
@@ -144,11 +146,12 @@ class HangUpTest {
             var late =
                     new FutureTask<>(() -> catchThrowable(() -> jooq.fetch("select pg_sleep(60)")));
             var thread = Thread.startVirtualThread(late);
-            await(() -> jooq.fetch(SESSIONS + " and wait_event = 'PgSleep'").isNotEmpty());
+            await(() -> jooq.fetch(SLEEPING).isNotEmpty());
+            before.remove(jooq.fetchValue(SLEEPING));
             thread.interrupt();
             assertThat(Bounded.result(late)).isInstanceOf(Cancelled.class);
-            // The server keeps the session that sleeps, and the pool opens one more.
-            await(() -> jooq.fetch(SESSIONS).size() > POOL_SIZE);
+            await(() -> jooq.fetch(SLEEPING).isEmpty() && jooq.fetch(SESSIONS).size() == POOL_SIZE);
+            assertThat(before).hasSize(POOL_SIZE - 1);
             assertThat(jooq.fetch(SESSIONS).getValues(0, Integer.class)).containsAll(before);
         }
     }
