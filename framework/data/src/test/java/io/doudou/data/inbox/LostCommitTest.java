@@ -7,13 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.data.Bounded;
 import io.doudou.data.Database;
+import io.doudou.data.DatabaseOptions;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
 import io.doudou.data.Relay;
 import io.doudou.data.sql.Jdbc;
+import io.doudou.option.Settings;
 
 import org.junit.jupiter.api.AutoClose;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -46,20 +47,9 @@ class LostCommitTest {
     @AutoClose private Inbox inbox;
     private Future<String> first;
 
-    @BeforeEach
-    void beginCommit() throws Exception {
-        var url = Databases.create(Dialect.POSTGRES);
-        observer = DriverManager.getConnection(url);
-        Jdbc.execute(observer, TABLES);
-        relay = new Relay(url);
-        database = Database.at(relay.url());
-        inbox = Inbox.of(database);
-        first = Bounded.started(this::pay);
-        eventually(() -> Jdbc.number(observer, WAITERS) == 1);
-    }
-
     @Test
     void aCommitThatHasSucceededYieldsItsResult() throws Exception {
+        beginCommit(10);
         // Leaves an idle connection, which breaks too.
         database.jdbc(on -> Jdbc.number(on, "select 1"));
         relay.silenceOpen();
@@ -70,10 +60,27 @@ class LostCommitTest {
 
     @Test
     void oneThatIsUnderWayIsLeftToTheNextAttempt() throws Exception {
+        // The next attempt must not borrow an idle connection that the relay has cut too.
+        beginCommit(1);
         relay.cutOpen();
         assertThat(Bounded.result(first)).isEqualTo("still running");
         finishCommit();
         assertThat(pay()).isEqualTo("repeated paid");
+    }
+
+    private void beginCommit(int connections) throws Exception {
+        var url = Databases.create(Dialect.POSTGRES);
+        observer = DriverManager.getConnection(url);
+        Jdbc.execute(observer, TABLES);
+        relay = new Relay(url);
+        database =
+                Database.of(
+                        Settings.none()
+                                .with(DatabaseOptions.URL, relay.url())
+                                .with(DatabaseOptions.CONNECTIONS_MAX, connections));
+        inbox = Inbox.of(database);
+        first = Bounded.started(this::pay);
+        eventually(() -> Jdbc.number(observer, WAITERS) == 1);
     }
 
     private String pay() throws Exception {
