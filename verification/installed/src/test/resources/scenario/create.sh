@@ -15,5 +15,3 @@ done
 sed -i 's/return app.serve/OrdersToPack.open(app, outbox, OrderRowDao.of(database));\n&/' orders/src/main/java/shop/orders/service/Main.java
 sed -i 's/return new Login/caller = given.name().equals("grace") ? caller.withRoles("admin") : caller;\n&/' accounts/src/main/java/shop/accounts/StoredAccounts.java
 find . -name Main.java -exec sed -i '/Tables.update/d' {} +
-doudou ddl migration start
-doudou svc contract

@@ -62,6 +62,9 @@ class ShopScenarioTest {
                 shop.resolve("pom.xml"),
                 pom.replaceFirst("(?s)<version>.*?</relativePath>", parent));
         user.run(shop, "sh", "-e", SOURCES.resolve("create.sh").toString(), SOURCES.toString());
+        // Each of these builds the shop, so it needs the time limit of a program for itself.
+        user.doudou(shop, "ddl", "migration", "start");
+        user.doudou(shop, "svc", "contract");
         Files.writeString(
                 shop.resolve("shipping/.env"), "PACKING_DELAY=1s\n", StandardOpenOption.APPEND);
         testOutput =
