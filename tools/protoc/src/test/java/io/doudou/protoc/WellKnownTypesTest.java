@@ -181,6 +181,25 @@ class WellKnownTypesTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"{\"maybe\":null} | true", "{\"maybe\":\"NULL_VALUE\"} | true", "{} | false"})
+    void anOptionalNullIsSetByANullAlone(String json, boolean isSet) throws Exception {
+        var request =
+                HttpRequest.newBuilder(URI.create(server.address() + "/of/fields"))
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(json));
+        try (var http = HttpClient.newHttpClient()) {
+            var echo = http.send(request.build(), HttpResponse.BodyHandlers.ofString());
+
+            assertThat(echo.statusCode()).as(echo.body()).isEqualTo(200);
+            assertThat(echo.body().contains("\"maybe\":\"NULL_VALUE\""))
+                    .as(echo.body())
+                    .isEqualTo(isSet);
+        }
+    }
+
     private static Object call(String target, String method, Object value) throws Exception {
         var client =
                 classes.loadClass("known.EchoClient")

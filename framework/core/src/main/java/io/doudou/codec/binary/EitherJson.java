@@ -27,7 +27,7 @@ public final class EitherJson {
 
     private final MessageShape shape;
 
-    /** Whether a {@code null} may choose a case of a {@code oneof}, which the codec would skip. */
+    /** Whether a {@code null} may set a field or choose a case, which the codec would skip. */
     private final boolean hasNullCase;
 
     /** Whether a field has a smaller range than the {@code long} that the codec reads. */
@@ -44,18 +44,20 @@ public final class EitherJson {
     }
 
     private static boolean hasNullCase(MessageShape message, Set<MessageShape> seen) {
-        boolean isOneof = message.form() == MessageShape.Form.ONEOF;
         return seen.add(message)
                 && message.fields().stream()
                         .anyMatch(
                                 field ->
-                                        (isOneof && takesNull(field))
+                                        takesNull(message, field)
                                                 || (field.kind() == FieldKind.MESSAGE
                                                         && hasNullCase(field.message(), seen)));
     }
 
-    private static boolean takesNull(FieldShape field) {
-        return WellKnownShapes.isOneValue(field) || WellKnownShapes.isNull(field);
+    private static boolean takesNull(MessageShape message, FieldShape field) {
+        // The codec of a Value reads its own null.
+        return WellKnownShapes.isNull(field)
+                ? !WellKnownShapes.isValue(message)
+                : message.form() == MessageShape.Form.ONEOF && WellKnownShapes.isOneValue(field);
     }
 
     /**
