@@ -7,7 +7,7 @@
 
   <groupId>io.doudou</groupId>
   <artifactId>doudou-reactor</artifactId>
-  <version>0.5.0-SNAPSHOT</version>
+  <version>0.6.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Doudou</name>
   <description>Decentralised microservices from a plain Java interface.</description>
@@ -105,20 +105,20 @@
     <jedis.version>8.0.2</jedis.version>
     <paho.version>1.2.5</paho.version>
     <curator.version>5.9.0</curator.version>
-    <bson.version>5.15.0</bson.version>
+    <bson.version>5.17.0</bson.version>
     <dnsjava.version>3.7.1</dnsjava.version>
-    <flyway.version>13.13.0</flyway.version>
-    <h2.version>2.5.252</h2.version>
+    <flyway.version>13.15.0</flyway.version>
+    <h2.version>2.6.260</h2.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <jakarta-annotation.version>3.0.0</jakarta-annotation.version>
     <jakarta-persistence.version>3.2.0</jakarta-persistence.version>
-    <jakarta-xml-bind.version>4.0.5</jakarta-xml-bind.version>
-    <google-pubsub.version>1.160.0</google-pubsub.version>
+    <jakarta-xml-bind.version>4.0.6</jakarta-xml-bind.version>
+    <google-pubsub.version>1.164.0</google-pubsub.version>
     <kafka.version>4.4.0</kafka.version>
     <jooq.version>3.21.10</jooq.version>
     <jib.version>0.28.1</jib.version>
     <jnats.version>2.26.4</jnats.version>
-    <jackson.version>2.21.9</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -126,29 +126,29 @@
     <mysql-driver.version>26.10.0</mysql-driver.version>
     <mysql-server.version>8.0.12-5</mysql-server.version>
     <postgresql-driver.version>42.7.15</postgresql-driver.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <jakarta.validation.version>3.1.1</jakarta.validation.version>
     <javapoet.version>0.23.0</javapoet.version>
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
     <log4j.version>2.26.1</log4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <picocli.version>4.7.7</picocli.version>
     <directory-watcher.version>0.19.1</directory-watcher.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
-    <swagger-ui.version>5.35.1</swagger-ui.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
+    <swagger-ui.version>5.36.0</swagger-ui.version>
     <dagre.version>0.8.4</dagre.version>
     <lodash.version>4.18.1</lodash.version>
     <uplot.version>1.6.30</uplot.version>
 
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
-    <ecj.version>3.46.100</ecj.version>
+    <ecj.version>3.47.0</ecj.version>
     <google-java-format.version>1.35.0</google-java-format.version>
     <junit.version>6.1.3</junit.version>
-    <protobuf.version>4.33.2</protobuf.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
 
     <error-prone.version>2.50.0</error-prone.version>
@@ -161,7 +161,7 @@
     <doudou.test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</doudou.test.jvm>
     <!-- A module adds its own JVM arguments for tests here. -->
     <argLine />
-    <zookeeper.version>3.9.6</zookeeper.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
   </properties>
 
   <dependencyManagement>

@@ -8,7 +8,7 @@
   <parent>
     <groupId>io.doudou</groupId>
     <artifactId>doudou-parent</artifactId>
-    <version>0.5.0-SNAPSHOT</version>
+    <version>0.6.0-SNAPSHOT</version>
     <relativePath>../../release/parent/pom.xml</relativePath>
   </parent>
 
@@ -18,7 +18,7 @@
 
   <properties>
     <doudou.main>parcels.v1.Depot</doudou.main>
-    <doudou.defaults>0.5.0</doudou.defaults>
+    <doudou.defaults>0.6.0</doudou.defaults>
   </properties>
 
   <dependencies>
@@ -30,7 +30,7 @@
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
-      <version>4.33.2</version>
+      <version>4.37.1</version>
       <scope>provided</scope>
     </dependency>
     <dependency>
@@ -53,7 +53,7 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <version>3.10.1</version>
         <configuration>
-          <protocVersion>4.33.2</protocVersion>
+          <protocVersion>4.37.1</protocVersion>
           <javaEnabled>false</javaEnabled>
           <jvmMavenPlugins>
             <jvmMavenPlugin>

@@ -24,7 +24,7 @@ public record ProtoProject(Path file, String doudouVersion) {
                     <artifactId>protobuf-maven-plugin</artifactId>
                     <version>3.10.1</version>
                     <configuration>
-                      <protocVersion>4.33.2</protocVersion>
+                      <protocVersion>4.37.1</protocVersion>
                       <javaEnabled>false</javaEnabled>
                       <cleanOutputDirectories>true</cleanOutputDirectories>
                       <ignoreProjectDependencies>true</ignoreProjectDependencies>
