@@ -210,7 +210,7 @@
         <artifactId>protobuf-maven-plugin</artifactId>
         <version>3.10.1</version>
         <configuration>
-          <protocVersion>4.37.1</protocVersion>
+          <protocVersion>4.33.2</protocVersion>
         </configuration>
         <executions>
           <execution>
