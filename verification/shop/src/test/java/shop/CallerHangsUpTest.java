@@ -117,7 +117,12 @@ class CallerHangsUpTest {
                 eventually(() -> numbers(observer, WAITING).size() == 1);
                 others.removeAll(numbers(observer, WAITING));
             }
-            eventually(() -> numbers(observer, WAITING).isEmpty());
+            // A query is ended. A write goes on, and its replacement waits beside it.
+            eventually(
+                    () ->
+                            body.isEmpty()
+                                    ? numbers(observer, WAITING).isEmpty()
+                                    : numbers(observer, SESSIONS).size() > POOL_SIZE);
             locker.rollback();
             eventually(() -> numbers(observer, SESSIONS).size() == POOL_SIZE);
             assertThat(numbers(observer, SESSIONS)).containsAll(others);

@@ -7,9 +7,11 @@ import com.zaxxer.hikari.pool.HikariPool;
 import com.zaxxer.hikari.pool.ProxyConnection;
 
 import io.doudou.data.engine.Interrupts;
+import io.doudou.data.sql.Proxies;
 import io.doudou.figure.Metric;
 import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
+import io.doudou.time.pace.Backoff;
 
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+
+import javax.sql.DataSource;
 
 /**
  * HikariCP's pool, protected from interrupts. Thread-safe.
@@ -40,6 +44,9 @@ final class ConnectionPool implements AutoCloseable {
     /** Bound while the pool resets a connection, after which it would lend even a broken one. */
     private static final ScopedValue<Boolean> RESETTING = ScopedValue.newInstance();
 
+    private static final Backoff ORPHAN_PAUSES = Backoff.ofMillis(5, 250);
+
+    private final Orphans orphans;
     private final ScopedValue<Boolean> mayUseReserve = ScopedValue.newInstance();
     private final ReservePool reserve;
     private final HikariDataSource source;
@@ -53,15 +60,58 @@ final class ConnectionPool implements AutoCloseable {
     private volatile @Nullable WorkerStatus exhaustion;
 
     ConnectionPool(
-            HikariConfig config, RetryingConnector connector, Dialect dialect, Ticker ticker) {
+            HikariConfig config,
+            RetryingConnector connector,
+            Orphans orphans,
+            Dialect dialect,
+            Ticker ticker) {
+        this.orphans = orphans;
+        config.setDataSource(besideOrphans(connector));
         this.ticker = ticker;
         config.setExceptionOverride(new Evictions());
         config.setMetricsTrackerFactory((_, _) -> metrics);
         this.source = new HikariDataSource(config);
         this.pool = (HikariPool) source.getHikariPoolMXBean();
-        this.reserve = new ReservePool(config, pool);
+        this.reserve = new ReservePool(config, pool, connector, orphans);
         this.connector = connector;
         this.dialect = dialect;
+    }
+
+    /** A source that holds a new connection back while an orphan has its place. */
+    private DataSource besideOrphans(DataSource direct) {
+        return Proxies.proxy(
+                DataSource.class,
+                (_, method, arguments) -> {
+                    var result = Proxies.call(direct, method, arguments);
+                    if (result instanceof Connection opened) {
+                        try {
+                            awaitPlace(opened);
+                        } catch (SQLException failure) {
+                            opened.close();
+                            throw failure;
+                        }
+                    }
+                    return result;
+                });
+    }
+
+    private void awaitPlace(Connection opened) throws SQLException {
+        orphans.review(opened);
+        for (int attempt = 1; hasNoPlace(); attempt++) {
+            try {
+                ticker.sleep(ORPHAN_PAUSES.after(attempt));
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+                throw new SQLException("interrupted in the wait for a place in the pool", stopped);
+            }
+            orphans.review(opened);
+        }
+    }
+
+    private boolean hasNoPlace() {
+        return orphans.count() > 0
+                && !isClosed()
+                && pool.getTotalConnections() + orphans.count() >= connectionsMax();
     }
 
     /**
@@ -94,13 +144,14 @@ final class ConnectionPool implements AutoCloseable {
     }
 
     private boolean isFull() {
-        return !isClosed() && pool.getActiveConnections() >= source.getMaximumPoolSize();
+        return !isClosed()
+                && pool.getActiveConnections() + orphans.count() >= source.getMaximumPoolSize();
     }
 
     private DatabaseUnavailable exhausted() {
         var reason =
                 "the pool is exhausted. Its connections are held: "
-                        + holders.describe(source.getMaximumPoolSize())
+                        + describeHolders()
                         + ". Close streams and sessions, shorten transactions, or raise "
                         + DatabaseOptions.CONNECTIONS_MAX.key();
         var since = exhaustion().flatMap(WorkerStatus::failingSince).orElseGet(ticker::now);
@@ -110,6 +161,20 @@ final class ConnectionPool implements AutoCloseable {
                 "no connection to the %s database within %s ms: %s"
                         .formatted(dialect.product(), source.getConnectionTimeout(), reason),
                 new SQLTransientConnectionException(reason, EXHAUSTED));
+    }
+
+    private String describeHolders() {
+        int abandoned = orphans.count();
+        if (abandoned == 0) {
+            return holders.describe(connectionsMax());
+        }
+        var running =
+                abandoned
+                        + " by statements that the server still runs after an interrupt or a"
+                        + " timeout";
+        return abandoned >= connectionsMax()
+                ? running
+                : running + "; " + holders.describe(connectionsMax() - abandoned);
     }
 
     /** Streams that stood still while a call waited in vain may keep half of the pool. */

@@ -40,6 +40,7 @@ final class Connections implements AutoCloseable {
     private final Ticker ticker = Ticker.system();
     private final Workers workers = new Workers(ticker);
     private final UnendedTransactions unended = new UnendedTransactions(workers, ticker);
+    private final Orphans orphans = new Orphans();
     private final SilenceWatch silence;
     private final FailoverWatch failover;
     private final StalledResponses stalled;
@@ -71,7 +72,7 @@ final class Connections implements AutoCloseable {
         this.commitTurns = new CommitTurns(address.url());
         this.driver = new DriverSource(address, current, taken);
         this.memory = MemoryDatabase.keep(address, taken);
-        this.silence = new SilenceWatch(driver, this::renewPool, workers, ticker);
+        this.silence = new SilenceWatch(driver, orphans, this::renewPool, workers, ticker);
         this.failover = new FailoverWatch(driver, this::renewPool, workers, ticker);
         this.stalled =
                 new StalledResponses(settings.get(DatabaseOptions.READER_TIMEOUT), workers, ticker);
@@ -93,7 +94,6 @@ final class Connections implements AutoCloseable {
             Duration timeout,
             @Nullable TakenSource taken) {
         var config = new HikariConfig();
-        config.setDataSource(connector);
         config.setMaximumPoolSize(connectionsMax);
         config.setConnectionTimeout(timeout.toMillis());
         config.setInitializationFailTimeout(-1);
@@ -102,7 +102,7 @@ final class Connections implements AutoCloseable {
         if (taken != null) {
             taken.configure(config);
         }
-        return new ConnectionPool(config, connector, dialect, ticker);
+        return new ConnectionPool(config, connector, orphans, dialect, ticker);
     }
 
     private Connection open() throws SQLException {

@@ -22,10 +22,13 @@ final class Failures {
 
     /** Translates the failure of a commit, which a lost connection may not have prevented. */
     static DatabaseException ofCommit(SQLException failure) {
-        return FailureCodes.isConnectionLost(failure)
-                ? new OutcomeUnknown(
-                        "the connection to the database was lost: " + failure.getMessage(), failure)
-                : refused(failure);
+        return FailureCodes.isConnectionLost(failure) ? lost(failure) : refused(failure);
+    }
+
+    /** The exception for a connection that was lost when something may have been committed. */
+    static OutcomeUnknown lost(SQLException failure) {
+        return new OutcomeUnknown(
+                "the connection to the database was lost: " + failure.getMessage(), failure);
     }
 
     /** Translates a failure inside a transaction, which a lost connection rolls back. */

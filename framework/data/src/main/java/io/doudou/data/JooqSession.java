@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.data.sql.PureQueries;
+
 import org.jooq.Configuration;
 import org.jooq.ConnectionProvider;
 import org.jooq.DSLContext;
@@ -105,6 +107,10 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
             context.exception(
                     translated instanceof OutcomeUnknown lost
                                     && context.query() instanceof Select<?>
+                                    && context.sql() != null
+                                    && PureQueries.onlyReads(
+                                            context.sql(),
+                                            transactions.connections().dialect().product())
                             ? lost.ofQuery()
                             : translated);
         }

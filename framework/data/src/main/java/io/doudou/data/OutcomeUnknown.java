@@ -23,7 +23,7 @@ public final class OutcomeUnknown extends DatabaseException {
         this.isOfQuery = isOfQuery;
     }
 
-    /** The same failure of a {@code select}, which its caller may repeat. */
+    /** The same failure of a query that only reads, which its caller may repeat. */
     OutcomeUnknown ofQuery() {
         return new OutcomeUnknown(String.valueOf(getMessage()), getCause(), true);
     }

@@ -30,6 +30,7 @@ final class ReservePool implements AutoCloseable {
 
     private final HikariConfig config = new HikariConfig();
     private final HikariPool main;
+    private final Orphans orphans;
     private final Set<Connection> lent = ConcurrentHashMap.newKeySet();
 
     private volatile @Nullable HikariDataSource source;
@@ -37,9 +38,15 @@ final class ReservePool implements AutoCloseable {
     /** Guarded by this. */
     private boolean closed;
 
-    ReservePool(HikariConfig mainConfig, HikariPool main) {
+    ReservePool(
+            HikariConfig mainConfig,
+            HikariPool main,
+            RetryingConnector connector,
+            Orphans orphans) {
+        this.orphans = orphans;
         this.main = main;
         mainConfig.copyStateTo(config);
+        config.setDataSource(connector);
         config.setPoolName(mainConfig.getPoolName() + "-reserve");
         config.setMinimumIdle(0);
         config.setMaximumPoolSize(SIZE);
@@ -67,7 +74,7 @@ final class ReservePool implements AutoCloseable {
             return main.getConnection(hasIdle ? 0 : TURN_MILLIS);
         } catch (SQLException none) {
             Interrupts.check();
-            if (main.getActiveConnections() == 0) {
+            if (main.getActiveConnections() + orphans.count() == 0) {
                 // The database is down or slow, and more connections would not help.
                 return main.getConnection(TURN_MILLIS);
             }

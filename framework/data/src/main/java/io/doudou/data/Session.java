@@ -297,7 +297,10 @@ final class Session {
             return () -> new Cancelled("interrupted, and the transaction rolled back", failure);
         }
         if (FailureCodes.isConnectionLost(failure) || ConnectionPool.isLost(borrowed)) {
-            return () -> Failures.rolledBack(failure);
+            return () ->
+                    hasCommittedImplicitly()
+                            ? Failures.lost(failure)
+                            : Failures.rolledBack(failure);
         }
         // A batch may go on, and report a later deadlock behind its first failure.
         boolean isRolledBack =

@@ -1,7 +1,6 @@
 package io.doudou.data;
 
 import io.doudou.data.WatchedConnection.Wait;
-import io.doudou.data.engine.Backend;
 import io.doudou.data.socket.WatchedSocket;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
@@ -20,9 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -60,12 +57,7 @@ final class SilenceWatch {
 
     private final Map<Connection, WatchedConnection> connections = new ConcurrentHashMap<>();
 
-    /**
-     * The backends of connections that were closed during a wait. One that waits for a lock does
-     * not notice that, and keeps its own locks and its place among the server's connections.
-     */
-    private final Queue<Backend> orphans = new ConcurrentLinkedQueue<>();
-
+    private final Orphans orphans;
     private final AtomicLong opened = new AtomicLong();
     private final WarnOnce warning = new WarnOnce();
 
@@ -73,7 +65,13 @@ final class SilenceWatch {
     private int secondsSinceQuestion;
     private Optional<String> questionFailure = Optional.empty();
 
-    SilenceWatch(DriverSource driver, Runnable renewPool, Workers workers, Ticker ticker) {
+    SilenceWatch(
+            DriverSource driver,
+            Orphans orphans,
+            Runnable renewPool,
+            Workers workers,
+            Ticker ticker) {
+        this.orphans = orphans;
         this.driver = driver;
         this.limits = driver.limits();
         this.renewPool = renewPool;
@@ -95,7 +93,6 @@ final class SilenceWatch {
                     new WatchedConnection(opened.incrementAndGet(), socket, login.backend()));
             sampler.start();
             inquirer.start();
-            replaceOrphans(login);
         }
         boolean isWatched =
                 login.socket().isPresent()
@@ -108,18 +105,6 @@ final class SilenceWatch {
                     "with this socket factory, proxy or server, a database connection that falls"
                         + " silent may wait forever: set socketTimeout in the URL, above the time"
                         + " of your longest statement");
-        }
-    }
-
-    /**
-     * Before the pool lends the new connection. Callers that hang up could otherwise leave orphans
-     * faster than the inquirer ends them, until the server accepts no login.
-     */
-    private void replaceOrphans(DriverSource.Login login) {
-        try {
-            terminateOrphans(login);
-        } catch (SQLException failure) {
-            LOG.log(Level.DEBUG, "the session of a closed connection could not be ended", failure);
         }
     }
 
@@ -164,7 +149,8 @@ final class SilenceWatch {
         var waits = suspects();
         secondsSinceQuestion = Math.min(secondsSinceQuestion + 1, SUSPECT_SECONDS);
         boolean isDue = secondsSinceQuestion == SUSPECT_SECONDS;
-        if (!orphans.isEmpty() || waits.stream().anyMatch(it -> isDue || it.strikes() > 0)) {
+        if ((isDue && orphans.count() > 0)
+                || waits.stream().anyMatch(it -> isDue || it.strikes() > 0)) {
             secondsSinceQuestion = 0;
             ask(waits);
         }
@@ -200,7 +186,7 @@ final class SilenceWatch {
                 judge(wait, isInVain(wait, probe, hosts), "the server is not working for it");
             }
             questionFailure = Optional.empty();
-            terminateOrphans(probe);
+            orphans.review(probe.connection());
         } catch (SQLException failure) {
             // A refusal, as for too many connections, says nothing about those that are open.
             boolean isDead = failure instanceof DriverSource.NoResponse && transfers == transfers();
@@ -270,15 +256,6 @@ final class SilenceWatch {
             renewPool.run();
             connection.socket().cut(reason);
             connection.backend().ifPresent(orphans::add);
-        }
-    }
-
-    private void terminateOrphans(DriverSource.Login probe) throws SQLException {
-        var server = probe.backend().map(Backend::server);
-        for (var orphan = orphans.poll(); orphan != null; orphan = orphans.poll()) {
-            if (server.equals(Optional.of(orphan.server()))) {
-                orphan.terminate(probe.connection());
-            }
         }
     }
 }

@@ -220,6 +220,11 @@ class FailuresTest {
             var query = sql.select(DSL.field("pg_terminate_backend(pg_backend_pid())"));
             assertThatExceptionOfType(OutcomeUnknown.class)
                     .isThrownBy(query::fetch)
+                    .matches(it -> it.fault().status() == 500);
+
+            sql.execute("create view outage as " + query.getSQL());
+            assertThatExceptionOfType(OutcomeUnknown.class)
+                    .isThrownBy(sql.selectFrom("outage")::fetch)
                     .matches(it -> it.fault().status() == 503);
         }
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
  *
  * @param server tells this server from others at the same address
  * @param client tells this connection from a later one with the same id
+ * @param since when it was there, in Unix seconds by the server's clock
  * @param isShared whether a pooler is in between, so that each transaction may have another id
  */
 public record Backend(
@@ -18,6 +19,7 @@ public record Backend(
         long id,
         String client,
         boolean isReadOnly,
+        long since,
         boolean isShared) {
 
     /** Asks a driver's own connection; empty if the server does not tell. */
@@ -38,6 +40,7 @@ public record Backend(
                             id,
                             row.getString(4),
                             row.getBoolean(5),
+                            row.getLong(6),
                             !wasGreetedWith(id, connection, engine)));
         } catch (SQLException failure) {
             if (FailureCodes.isConnectionLost(failure)) {
@@ -66,14 +69,5 @@ public record Backend(
      */
     public boolean mayBeWorking(Connection other) throws SQLException {
         return engine.mayBeWorking(this, other);
-    }
-
-    /**
-     * Ends it through such a connection. It would keep its locks until it hears from its client.
-     */
-    public void terminate(Connection other) throws SQLException {
-        if (!isShared) {
-            engine.terminate(this, other);
-        }
     }
 }

@@ -49,14 +49,20 @@ public abstract sealed class InnoDbEngine implements ServerEngine
 
     private static final Pattern EXECUTED_COMMENT = Pattern.compile("/\\*M?!\\d*+");
 
+    /** MariaDB shows an idle session as killed after a cancellation that found no statement. */
     private static final String WORKS =
             """
-            command <> 'Sleep' and coalesce(state, '') not in
+            command <> 'Sleep' and not (command = 'Killed' and info is null and coalesce(state, '') = '')
+            and coalesce(state, '') not in
                 ('Writing to net', 'Reading from net', 'Sending to client', 'Receiving from client')\
             """;
 
     private static final String ROW =
             " from information_schema.processlist where id = ? and host = ?";
+
+    /** Ids begin anew after a restart, and the host of a Unix socket has no port. */
+    private static final String RUNS_SINCE =
+            "show global status where variable_name = 'Uptime' and unix_timestamp() - value <= ";
 
     /** Points in time are stored in UTC, also by the server's own CURRENT_TIMESTAMP. */
     @Override
@@ -149,7 +155,8 @@ public abstract sealed class InnoDbEngine implements ServerEngine
     @Override
     public String identityQuery() {
         return """
-        select concat_ws(' ', @@hostname, @@port, @@server_id), current_user(), id, host, %s
+        select concat_ws(' ', @@hostname, @@port, @@server_id), current_user(), id, host, %s,
+            unix_timestamp()
         from information_schema.processlist where id = connection_id()\
         """
                 .formatted(readOnlyCondition());
@@ -168,11 +175,24 @@ public abstract sealed class InnoDbEngine implements ServerEngine
                         other, "select 1" + ROW + " and " + WORKS, backend.id(), backend.client());
     }
 
+    /** The server shows only the innermost statement of a procedure, so even a query goes on. */
     @Override
-    public void terminate(Backend backend, Connection other) throws SQLException {
-        if (Jdbc.exists(other, "select 1" + ROW, backend.id(), backend.client())) {
-            Jdbc.execute(other, "kill " + backend.id());
+    public Fate endIfHarmless(Backend backend, Connection other) throws SQLException {
+        var works =
+                Jdbc.query(
+                        other,
+                        "select " + WORKS + ROW,
+                        row -> row.getBoolean(1),
+                        backend.id(),
+                        backend.client());
+        if (works.isEmpty() || !Jdbc.exists(other, RUNS_SINCE + backend.since())) {
+            return Fate.GONE;
         }
+        if (works.getFirst()) {
+            return Fate.WORKING;
+        }
+        Jdbc.execute(other, "kill " + backend.id());
+        return Fate.ENDED;
     }
 
     @Override

@@ -39,6 +39,12 @@ public final class PostgresEngine implements ServerEngine {
     private static final String ROW =
             " from pg_stat_activity where pid = ? and coalesce(client_port::text = ?, true)";
 
+    /**
+     * A query cannot commit a part of its work, and has written nothing as long as it has no xid.
+     */
+    private static final String ONLY_READS =
+            "backend_xid is null and query ~* '^[[:space:](]*(select|with)[^;]*$'";
+
     private static final String LONG_TRANSACTIONS =
             """
             select 1 from pg_stat_activity
@@ -145,7 +151,7 @@ public final class PostgresEngine implements ServerEngine {
     public String identityQuery() {
         return """
         select extract(epoch from pg_postmaster_start_time()), session_user, pg_backend_pid(),
-            coalesce(inet_client_port(), -1), %s\
+            coalesce(inet_client_port(), -1), %s, ceil(extract(epoch from now()))::bigint\
         """
                 .formatted(readOnlyCondition());
     }
@@ -169,9 +175,20 @@ public final class PostgresEngine implements ServerEngine {
     }
 
     @Override
-    public void terminate(Backend backend, Connection other) throws SQLException {
-        Jdbc.exists(
-                other, "select pg_terminate_backend(pid)" + ROW, backend.id(), backend.client());
+    public Fate endIfHarmless(Backend backend, Connection other) throws SQLException {
+        var query =
+                "select case when not (%s) or (%s) then pg_terminate_backend(pid) end %s and backend_start <= to_timestamp(?)"
+                        .formatted(WORKS, ONLY_READS, ROW);
+        return Jdbc.query(
+                        other,
+                        query,
+                        row -> row.getBoolean(1) ? Fate.ENDED : Fate.WORKING,
+                        backend.id(),
+                        backend.client(),
+                        backend.since())
+                .stream()
+                .findFirst()
+                .orElse(Fate.GONE);
     }
 
     /** The second variable is for a node that stops in the middle of a large result. */

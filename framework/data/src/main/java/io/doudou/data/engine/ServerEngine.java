@@ -29,7 +29,7 @@ public sealed interface ServerEngine extends Engine permits InnoDbEngine, Postgr
     /** The condition that is true if the server takes no writes. */
     String readOnlyCondition();
 
-    /** The query for a {@link Backend}'s server, user, id, client and read-only mode. */
+    /** The query for a {@link Backend}'s server, user, id, client, read-only mode and time. */
     String identityQuery();
 
     /** The method of the driver's connection that returns the id with which it was greeted. */
@@ -41,11 +41,21 @@ public sealed interface ServerEngine extends Engine permits InnoDbEngine, Postgr
     /** False if the backend is gone or waits for its client; asks through another connection. */
     boolean mayBeWorking(Backend backend, Connection other) throws SQLException;
 
-    /** Ends the backend through another connection. */
-    void terminate(Backend backend, Connection other) throws SQLException;
+    /**
+     * Ends the backend of a closed connection through another one, if it is surely that backend,
+     * and no write or commit of it is under way.
+     */
+    Fate endIfHarmless(Backend backend, Connection other) throws SQLException;
 
     /** The variables that end an idle transaction and a wait for a lock. */
     TransactionLimits transactionLimits(int idleSeconds, int lockSeconds);
+
+    /** The state of a closed connection's backend. */
+    enum Fate {
+        GONE,
+        ENDED,
+        WORKING
+    }
 
     /** The version of a server. */
     record Version(int major, int minor) {

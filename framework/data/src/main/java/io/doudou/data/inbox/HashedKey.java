@@ -23,9 +23,6 @@ final class HashedKey {
         this.hash = hash;
     }
 
-    /** The fingerprint of the {@linkplain #shadow shadow} of an event's key. */
-    private static final byte[] SHADOW = {1};
-
     /** The key of all releases, for a call or event without a tenant. */
     static HashedKey of(OnceKey key) {
         if (key.fingerprint().length > BYTES) {
@@ -41,35 +38,23 @@ final class HashedKey {
         return new HashedKey(key, digest.digest());
     }
 
-    /** The key of one tenant. */
+    /** The key of one tenant; this key if the tenant is empty. */
     HashedKey of(String tenant) {
-        var digest = sha256();
-        digest.update(hash);
-        add(digest, tenant);
-        return new HashedKey(key, digest.digest());
+        return tenant.isEmpty() ? this : derived(tenant);
     }
 
     /**
-     * The row that a tenant stores under this key too, for nodes that know no tenants. It is told
-     * from their rows by its fingerprint, which they take for any: a call's is empty, and an
-     * event's is not.
+     * The key of the row which states that the row of this key is a copy. No tenant has that text.
      */
-    HashedKey shadow() {
-        return new HashedKey(
-                new OnceKey(
-                        kind(),
-                        target(),
-                        key.owner(),
-                        key.id(),
-                        kind() == OnceKey.Kind.CALL ? new byte[0] : SHADOW),
-                hash);
+    HashedKey ofCopyNote() {
+        return derived("copy");
     }
 
-    /** Whether a row with this fingerprint is the shadow of some tenant's key. */
-    boolean isShadow(byte[] stored) {
-        return kind() == OnceKey.Kind.CALL
-                ? stored.length == 0 && fingerprint().length > 0
-                : Arrays.equals(stored, SHADOW);
+    private HashedKey derived(String part) {
+        var digest = sha256();
+        digest.update(hash);
+        add(digest, part);
+        return new HashedKey(key, digest.digest());
     }
 
     private static MessageDigest sha256() {

@@ -66,9 +66,7 @@ public final class Inbox implements Resource, OnceStore {
         this.schema = new InboxSchema(database);
         this.transactions =
                 new KeyedTransactions(
-                        new HandlerTransactions(database, boundary, metrics, tenants),
-                        schema,
-                        ticker);
+                        new HandlerTransactions(database, boundary, metrics, tenants), ticker);
         new Expiry(database, schema, metrics, workers, ticker).start();
     }
 
@@ -219,7 +217,9 @@ public final class Inbox implements Resource, OnceStore {
     private Outcome run(String name, OnceKey key, Callable<byte[]> work) throws Exception {
         var outcome =
                 transactions.run(
-                        handler(name, key.kind()), HashedKey.of(key), tenants.current(), work);
+                        handler(name, key.kind()),
+                        tenants.rowsOf(HashedKey.of(key), schema.awaitTable()),
+                        work);
         metrics.count(key.kind(), outcome);
         return outcome;
     }

@@ -5,31 +5,29 @@ import io.doudou.data.Dialect;
 /**
  * The text of the inbox's statements in one dialect.
  *
- * @param insert takes hash, fingerprint, result and lifetime; on PostgreSQL also the number of a
- *     lock, and the seconds that the transaction may idle, unless the server has a limit
+ * @param insert takes hash, fingerprint, result, lifetime from the last full minute, and format; on
+ *     PostgreSQL also the number of a lock, and the seconds that the transaction may idle, unless
+ *     the server has a limit
  * @param update takes result and hash
  * @param select takes the hash
+ * @param remove takes the hash
  * @param delete takes the time, and the largest number of rows
  */
-record InboxSql(String insert, String update, String select, String delete, String now) {
+record InboxSql(
+        String insert, String update, String select, String remove, String delete, String now) {
 
     static final String COLUMNS = "key_hash, fingerprint, result, expires_at, format_version";
 
-    /**
-     * A key expires in the last millisecond of a minute. That marks the rows of nodes that know
-     * tenants, and leaves them readable for earlier ones.
-     */
     static final long MINUTE = 60_000;
 
-    static InboxSql of(Dialect dialect, String table, int format, int lockSeconds) {
-        var values =
-                "?, ?, ?, %1$s - %1$s %% %2$s + %3$s + ?, %4$s"
-                        .formatted(now(dialect), MINUTE, MINUTE - 1, format);
+    static InboxSql of(Dialect dialect, String table, int lockSeconds) {
+        var values = "?, ?, ?, %1$s - %1$s %% %2$s + ?, ?".formatted(now(dialect), MINUTE);
         return new InboxSql(
                 insert(dialect).formatted(table + " (" + COLUMNS + ")", values, lockSeconds),
                 "update %s set result = ? where key_hash = ?".formatted(table),
                 "select format_version, fingerprint, result, expires_at from %s where key_hash = ?"
                         .formatted(table),
+                "delete from %s where key_hash = ?".formatted(table),
                 delete(dialect).formatted(table),
                 "select " + now(dialect));
     }

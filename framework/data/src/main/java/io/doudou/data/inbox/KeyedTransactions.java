@@ -14,8 +14,6 @@ import io.doudou.fault.Cancelled;
 import io.doudou.time.Ticker;
 import io.doudou.time.pace.Backoff;
 
-import org.jspecify.annotations.Nullable;
-
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -34,11 +32,6 @@ import java.util.concurrent.ConcurrentHashMap;
  * snapshot may be older than that row. If there is no row, the first attempt is still running, or
  * was rolled back, or its key has just expired. It then pauses without a connection, and tries
  * again.
- *
- * A tenant has keys of its own. Nodes of 0.4 know only the key without the tenant, so that one is
- * inserted too, as a shadow. If it exists and is no shadow, such a node has run the work. If it is
- * the shadow of another tenant, the attempt goes on without one. A key that was used
- * without a tenant is refused, because one of the two may have lost its metadata.
  */
 /** Runs work in the transaction that inserts its key. Thread-safe. */
 final class KeyedTransactions {
@@ -54,25 +47,18 @@ final class KeyedTransactions {
     private static final int LOOKUPS_MAX = 11;
 
     private final HandlerTransactions handlers;
-    private final InboxSchema schema;
     private final Ticker ticker;
 
     /** The keys in this process. SQLite's one lock could not tell their repeats from other work. */
     private final Set<HashedKey> running = ConcurrentHashMap.newKeySet();
 
-    KeyedTransactions(HandlerTransactions handlers, InboxSchema schema, Ticker ticker) {
-
+    KeyedTransactions(HandlerTransactions handlers, Ticker ticker) {
         this.handlers = handlers;
-        this.schema = schema;
         this.ticker = ticker;
     }
 
-    /**
-     * @param tenant empty if there is none
-     */
-    Outcome run(Handler handler, HashedKey key, String tenant, Callable<byte[]> work)
-            throws Exception {
-        var tries = new Attempt(schema.awaitTable(), handler, key, tenant, work);
+    Outcome run(Handler handler, KeyRows rows, Callable<byte[]> work) throws Exception {
+        var tries = new Attempt(handler, rows, work);
         long start = ticker.nanos();
         for (int attempt = 1; ; attempt++) {
             var outcome = tryAlone(tries);
@@ -119,26 +105,17 @@ final class KeyedTransactions {
 
     /** Tries to insert a key and run its work. */
     private final class Attempt {
-        private final InboxTable table;
+        private final KeyRows rows;
         private final HashedKey key;
         private final Callable<byte[]> work;
         private final Handler handler;
 
-        /** The key without the tenant, as long as it needs a shadow. */
-        private @Nullable HashedKey plain;
-
         private boolean isCommitting;
 
-        Attempt(
-                InboxTable table,
-                Handler handler,
-                HashedKey key,
-                String tenant,
-                Callable<byte[]> work) {
-            this.table = table;
+        Attempt(Handler handler, KeyRows rows, Callable<byte[]> work) {
             this.handler = handler;
-            this.key = tenant.isEmpty() ? key : key.of(tenant);
-            this.plain = tenant.isEmpty() ? null : key;
+            this.rows = rows;
+            this.key = rows.own();
             this.work = work;
         }
 
@@ -149,9 +126,11 @@ final class KeyedTransactions {
                                 handler,
                                 new Seed(key.hash(), key.fingerprint()),
                                 this::insertAndWork)
-                        .or(this::find);
+                        .or(rows::find);
             } catch (KeyLocked locked) {
-                return besidePlainKey();
+                int before = rows.count();
+                var stored = rows.find();
+                return stored.isEmpty() && rows.count() < before ? run() : stored;
             } catch (OutcomeUnknown lost) {
                 if (!isCommitting) {
                     throw lost;
@@ -160,23 +139,10 @@ final class KeyedTransactions {
             }
         }
 
-        private Optional<Outcome> besidePlainKey() throws Exception {
-            var row = plain == null ? Optional.<InboxTable.Row>empty() : table.find(plain);
-            if (row.isPresent() && row.get().isShadow()) {
-                plain = null;
-                return run();
-            }
-            return row.map(it -> it.knowsTenants() ? new OnceStore.OtherArguments() : it.outcome());
-        }
-
-        private Optional<Outcome> find() {
-            return table.find(key).map(InboxTable.Row::outcome);
-        }
-
         private Optional<Outcome> insertAndWork(HandlerTransactions.Run run) throws Exception {
             isCommitting = false;
             var done =
-                    table.insert(key, run.idleSeconds())
+                    rows.insert(run.idleSeconds())
                             ? Optional.<Outcome>of(work(run))
                             : Optional.<Outcome>empty();
             isCommitting = true;
@@ -184,10 +150,6 @@ final class KeyedTransactions {
         }
 
         private Done work(HandlerTransactions.Run run) throws Exception {
-            var shadow = plain == null ? null : plain.shadow();
-            if (shadow != null && !table.insert(shadow, 0)) {
-                throw new KeyLocked();
-            }
             byte[] result = run.handle(work);
             if (result.length > OnceStore.RESULT_BYTES_MAX) {
                 throw new IllegalStateException(
@@ -196,10 +158,7 @@ final class KeyedTransactions {
                                         key.target(), result.length, OnceStore.RESULT_BYTES_MAX));
             }
             if (result.length > 0) {
-                table.store(key, result);
-                if (shadow != null) {
-                    table.store(shadow, result);
-                }
+                rows.store(result);
             }
             return new Done(result);
         }
@@ -226,12 +185,12 @@ final class KeyedTransactions {
         private Optional<Outcome> findAfterLoss() {
             for (int attempt = 1; attempt < LOOKUPS_MAX; attempt++) {
                 try {
-                    return find();
+                    return rows.find();
                 } catch (OutcomeUnknown _) {
                     // The next connection may work.
                 }
             }
-            return find();
+            return rows.find();
         }
     }
 }

@@ -11,8 +11,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the tenant of a call or event, also in its metadata. Other metadata may change between
@@ -49,13 +51,24 @@ final class Tenants {
      * tenant.
      */
     String current() {
+        return text(this::isTenant);
+    }
+
+    /** The rows that a key has in the current call or event. */
+    KeyRows rowsOf(HashedKey plain, InboxTable table) {
+        var exact = plain.of(text(name -> isCertain(name) || USUAL.matcher(name).matches()));
+        var keys = Stream.of(exact, plain.of(text(this::isCertain)), plain).distinct().toList();
+        return new KeyRows(table, keys, plain.of(current()), guesses);
+    }
+
+    private static String text(Predicate<String> isTenant) {
         var found = new TreeMap<String, String>();
         CallScope.current()
                 .metadata()
                 .forEach(
                         (key, value) -> {
                             var name = key.toLowerCase(Locale.ROOT);
-                            if (isTenant(name)) {
+                            if (isTenant.test(name)) {
                                 found.put(name, value);
                             }
                         });
@@ -69,7 +82,7 @@ final class Tenants {
     }
 
     private boolean isTenant(String name) {
-        if (names.contains(name) || CERTAIN.matcher(name).matches()) {
+        if (isCertain(name)) {
             return true;
         }
         boolean isUsual = USUAL.matcher(name).matches();
@@ -84,5 +97,9 @@ final class Tenants {
                     StricterRule.ONCE_CHAINS.since());
         }
         return isUsual && guesses;
+    }
+
+    private boolean isCertain(String name) {
+        return names.contains(name) || CERTAIN.matcher(name).matches();
     }
 }

@@ -27,7 +27,6 @@ import org.junit.jupiter.params.Parameter;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Callable;
@@ -249,8 +248,11 @@ abstract class OwnTermsContract {
                                     .with("sampled", "no")
                                     .call(() -> as("Tenant", "south", key)))
                     .isEqualTo("repeated south");
-            assertThat(as("sampled", "none", key)).isEqualTo("other arguments");
         }
+        assertThat(as("sampled", "none", event("fee"))).isEqualTo("other arguments");
+        assertThatThrownBy(() -> as("sampled", "none", call("fee")))
+                .isInstanceOfSatisfying(
+                        Fault.class, it -> assertThat(it.code()).isEqualTo("once.tenant-unclear"));
         assertThat(as("tenant", "south", call("fee", "more"))).isEqualTo("other arguments");
     }
 
@@ -278,30 +280,28 @@ abstract class OwnTermsContract {
     }
 
     @Test
-    void aTenantFindsTheKeysOfANodeThatKnowsNoTenantsAndThatNodeFindsTheirs() throws Exception {
-        for (var key : List.of(call("earlier"), event("earlier"))) {
-            assertThat(Keys.run(inbox, key, () -> "earlier")).isEqualTo("done earlier");
-            assertThat(as("tenant", "north", key)).isEqualTo("other arguments");
-            sql("update doudou_inbox set expires_at = expires_at - 1"); // As such a node writes it.
-            assertThat(as("tenant", "north", key)).isEqualTo("repeated earlier");
+    void aKeyWithoutATenantDoesNotRunAgainForOneWheneverItExpires() throws Exception {
+        Keys.run(inbox, call("fee"), () -> "earlier");
+        Keys.run(inbox, event("fee"), () -> "earlier");
+        sql("update doudou_inbox set expires_at = expires_at - 1");
+        try (var log = new LogLines(Inbox.class)) {
+            assertThat(as("tenant", "north", call("fee"))).isEqualTo("repeated earlier");
+            assertThat(log.with("stored without that tenant")).hasSize(1);
         }
-        for (var key : List.of(call("later"), event("later"))) {
-            as("tenant", "north", key);
-            var plain = HashedKey.of(key);
-            var row =
-                    database.jooq()
-                            .fetchSingle(
-                                    "select fingerprint, result, format_version from doudou_inbox"
-                                            + " where key_hash = ?",
-                                    (Object) plain.hash());
-            assertThat(
-                            plain.matches(
-                                    Objects.requireNonNullElse(
-                                            row.get(0, byte[].class), new byte[0])))
-                    .isTrue();
-            assertThat(row.get(1, byte[].class)).asString().isEqualTo("north");
-            assertThat(row.get(2, int.class)).isOne();
-        }
+        assertThat(as("tenant", "north", event("fee"))).isEqualTo("other arguments");
+    }
+
+    @Test
+    void theNoteOfAnExpiredCopySaysNothingOfALaterRow() throws Exception {
+        as("tenant", "north", call("fee"));
+        sql("delete from doudou_inbox where format_version = 1");
+        sql("update doudou_inbox set expires_at = expires_at - 120000");
+        assertThat(as("sampled", "none", call("fee"))).isEqualTo("done none");
+        assertThat(as("sampled", "again", call("fee"))).isEqualTo("repeated none");
+
+        sql("delete from doudou_inbox where format_version = 1");
+        assertThat(as("tenant", "north", call("fee"))).isEqualTo("done north");
+        assertThat(as("tenant", "south", call("fee"))).isEqualTo("done south");
     }
 
     private String as(String name, String tenant, OnceKey key) throws Exception {

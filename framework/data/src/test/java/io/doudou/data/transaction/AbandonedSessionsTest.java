@@ -7,20 +7,27 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.doudou.data.Bounded;
 import io.doudou.data.Database;
+import io.doudou.data.DatabaseOptions;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
+import io.doudou.data.OutcomeUnknown;
 import io.doudou.fault.Cancelled;
+import io.doudou.option.Settings;
+import io.doudou.testkit.DatabaseServer;
 
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.FutureTask;
+import java.util.function.BooleanSupplier;
 
 /** A session that waits for a lock does not notice that its client has closed the connection. */
 @Tag("system")
@@ -33,44 +40,128 @@ class AbandonedSessionsTest {
 
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL", "POSTGRES"})
-    void callersThatHangUpLeaveNoSessionAndThePatientOneStays(Dialect dialect) throws Exception {
+    void abandonedWritesKeepTheirPlacesInThePoolUntilTheyEnd(Dialect dialect) throws Exception {
         var url = Databases.create(dialect);
-        try (var database = Database.at(url);
+        try (var database = open(url);
                 var stock = new LockedStock(dialect, url)) {
-            var patient = new FutureTask<>(() -> database.jooq().execute(SALE + 100));
-            Thread.startVirtualThread(patient);
-            eventually(() -> stock.waiting().contains(SALE + 100));
-
-            for (int amount = 1; amount <= HANG_UPS; amount++) {
-                var sale = SALE + amount;
-                var handler =
-                        new FutureTask<>(() -> catchThrowable(() -> database.jooq().execute(sale)));
-                var thread = Thread.startVirtualThread(handler);
-                eventually(() -> stock.waiting().contains(sale));
-                thread.interrupt();
-                assertThat(Bounded.result(handler)).isInstanceOf(Cancelled.class);
+            for (var sale : List.of(SALE + 1, SALE + 2)) {
+                hangUp(database, sale, () -> stock.running().contains(sale));
             }
 
-            eventually(() -> stock.waiting().equals(List.of(SALE + 100)));
+            assertThat(catchThrowable(() -> database.jooq().execute(SALE + 4)))
+                    .hasMessageContaining("2 by statements that the server still runs");
+            assertThat(stock.running()).contains(SALE + 1, SALE + 2);
             stock.unlock();
-            assertThat(Bounded.result(patient)).isOne();
-            assertThat(stock.amount()).isEqualTo(900);
+            eventually(() -> stock.amount() == 997);
+            awaitConnection(database);
         }
     }
 
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL", "POSTGRES"})
-    void aSocketTimeoutLeavesNoSession(Dialect dialect) throws Exception {
+    void aProcedureRunsToItsEnd(Dialect dialect) throws Exception {
         var url = Databases.create(dialect);
-        var limit = "&socketTimeout=" + (dialect == Dialect.POSTGRES ? 4 : 4000);
-        try (var database = Database.at(url + limit);
+        try (var database = open(url);
                 var stock = new LockedStock(dialect, url)) {
-            assertThat(catchThrowable(() -> database.jooq().execute(SALE + 1))).isNotNull();
+            var body = "begin insert into sale values (1); commit; " + SALE + "1; end";
+            stock.execute("create table sale (id int)");
+            stock.execute(
+                    "create procedure sell() "
+                            + (dialect == Dialect.POSTGRES
+                                    ? "language plpgsql as '" + body + "'"
+                                    : body));
+            for (int sales : List.of(1, 2)) {
+                hangUp(
+                        database,
+                        "call sell()",
+                        () ->
+                                DSL.using(stock.observer).fetch("select * from sale").size()
+                                        == sales);
+            }
 
-            eventually(() -> stock.waiting().isEmpty());
+            assertThat(catchThrowable(() -> database.jooq().execute("select 1")))
+                    .hasMessageContaining("still runs");
             stock.unlock();
-            assertThat(stock.amount()).isEqualTo(1000);
+            eventually(() -> stock.amount() == 998);
         }
+    }
+
+    @Test
+    void abandonedQueriesAreEndedOnPostgres() throws Exception {
+        var url = Databases.create(Dialect.POSTGRES);
+        try (var database = open(url);
+                var stock = new LockedStock(Dialect.POSTGRES, url)) {
+            DSL.using(stock.locker).execute("lock table stock");
+            for (int i = 0; i < HANG_UPS; i++) {
+                var query = "select %s from stock".formatted(i);
+                hangUp(database, query, () -> stock.running().contains(query));
+            }
+            eventually(() -> stock.running().stream().noneMatch(it -> it.endsWith("from stock")));
+        }
+    }
+
+    @Test
+    void aCommitThatWaitsForAStandbyStaysInvisible() throws Exception {
+        try (var server = DatabaseServer.postgres()) {
+            var url = server.newDatabase();
+            try (var setup = DriverManager.getConnection(url)) {
+                DSL.using(setup).execute("create table sale (id int)");
+                DSL.using(setup)
+                        .execute(
+                                "create function sell() returns int language sql as 'insert into"
+                                        + " sale values (1) returning id'");
+            }
+            server.execute("alter system set synchronous_standby_names = 'away'");
+            server.kill();
+            server.restart();
+            try (var database = open(url + "&socketTimeout=3&options=-c%20synchronous_commit=on");
+                    var observer = DriverManager.getConnection(url)) {
+                var jooq = database.jooq();
+                awaitConnection(database);
+                assertThat(
+                                catchThrowable(
+                                        () ->
+                                                database.transaction(
+                                                        () ->
+                                                                jooq.execute(
+                                                                        "insert into sale values"
+                                                                                + " (1)"))))
+                        .isInstanceOf(OutcomeUnknown.class);
+                awaitConnection(database);
+                assertThat(
+                                catchThrowable(
+                                        () -> jooq.select(DSL.function("sell", int.class)).fetch()))
+                        .isInstanceOfSatisfying(
+                                OutcomeUnknown.class,
+                                it -> assertThat(it.fault().status()).isEqualTo(500));
+
+                assertThat(catchThrowable(() -> jooq.execute("select 1")))
+                        .hasMessageContaining("still runs");
+                assertThat(DSL.using(observer).fetch("select * from sale")).isEmpty();
+            }
+        }
+    }
+
+    private static Database open(String url) {
+        return Database.of(
+                Settings.none()
+                        .with(DatabaseOptions.URL, url)
+                        .with(DatabaseOptions.CONNECTIONS_MAX, 2)
+                        .with(DatabaseOptions.CONNECTION_TIMEOUT, Duration.ofSeconds(2)));
+    }
+
+    private static void awaitConnection(Database database) {
+        eventually(() -> catchThrowable(() -> database.jooq().execute("select 1")) == null);
+    }
+
+    private static void hangUp(Database database, String sql, BooleanSupplier isWaiting)
+            throws Exception {
+        awaitConnection(database);
+        var handler = new FutureTask<>(() -> catchThrowable(() -> database.jooq().execute(sql)));
+        var thread = Thread.startVirtualThread(handler);
+        eventually(() -> isWaiting.getAsBoolean());
+        thread.interrupt();
+        assertThat(Bounded.result(handler)).isInstanceOf(Cancelled.class);
     }
 
     /** A table of one row, which another program has locked. */
@@ -95,10 +186,12 @@ class AbandonedSessionsTest {
             DSL.using(locker).execute("update stock set amount = 0");
         }
 
-        List<String> waiting() {
-            return DSL.using(observer).fetch(statements).getValues(0, String.class).stream()
-                    .filter(it -> it.startsWith(SALE))
-                    .toList();
+        List<String> running() {
+            return DSL.using(observer).fetch(statements).getValues(0, String.class);
+        }
+
+        void execute(String sql) {
+            DSL.using(observer).execute(sql);
         }
 
         void unlock() throws SQLException {
