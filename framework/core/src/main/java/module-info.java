@@ -23,6 +23,12 @@ module io.doudou.core {
             io.doudou.http.client,
             io.doudou.http.server,
             io.doudou.process;
+    exports io.doudou.work to
+            io.doudou.app,
+            io.doudou.data,
+            io.doudou.http.client,
+            io.doudou.http.server,
+            io.doudou.security;
     exports io.doudou.codec;
     exports io.doudou.codec.binary;
     exports io.doudou.codec.layout to

@@ -38,6 +38,7 @@ final class CallCredentials implements CallFilter {
 
     private static final String AUTHORIZATION = "Authorization";
     private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
 
     private final Settings settings;
     private final Thread startThread;
@@ -193,6 +194,9 @@ final class CallCredentials implements CallFilter {
                 }
             }
         }
+        if (!isThirdParty(service)) {
+            explainMissingContext(service, attempt.method(), attempt.status());
+        }
     }
 
     /** A program that has only a client certificate needs this filter in place of the whole. */
@@ -277,14 +281,28 @@ final class CallCredentials implements CallFilter {
         }
     }
 
+    /** Logs once for each method, because a fallback of the program may hide the refusal. */
+    void explainMissingContext(String service, String method, int status) {
+        if ((status == UNAUTHORIZED || status == FORBIDDEN)
+                && !CallScope.current().hasCaller()
+                && !isOwnThread()
+                && explained.add(service + "." + method)) {
+            LOG.log(
+                    Level.WARNING,
+                    "{0} of {1} has refused a call from a thread that has no caller: start the task"
+                        + " with Parallel.executor(), or wrap its pool with Parallel.on(pool); for"
+                        + " work of the program itself, use Caller.PROGRAM.run",
+                    method,
+                    service);
+        }
+    }
+
     private static String whyNoToken(Caller caller) {
         if (caller.authorization().isPresent()) {
             return AccessOptions.FORWARD.key()
                     + " does not list the service for the caller's token";
         }
-        return CallScope.current().hasCaller()
-                ? "the caller has no token"
-                : "the calling thread has no caller";
+        return "the caller has no token";
     }
 
     /** Says once for each service that the program has nothing to log in with. */
@@ -310,6 +328,7 @@ final class CallCredentials implements CallFilter {
     private void explainRefusal(Attempt attempt, String reason) {
         if (attempt.status() == UNAUTHORIZED
                 && program != null
+                && CallScope.current().hasCaller()
                 && explained.add(attempt.service() + " " + reason)) {
             LOG.log(
                     Level.WARNING,

@@ -9,7 +9,9 @@ import io.doudou.http.ItemBody;
 import io.doudou.http.Multipart;
 import io.doudou.http.Outgoing;
 import io.doudou.http.Response;
+import io.doudou.http.Route;
 import io.doudou.http.client.Client;
+import io.doudou.http.dispatch.MethodThread;
 import io.doudou.http.dispatch.NestedCalls;
 import io.doudou.http.dispatch.Target;
 import io.doudou.http.server.ServerParts;
@@ -30,10 +32,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 
 /**
- * Calls a service that the same application serves: on the calling thread, through the server's
- * filters and handlers, without a socket. Parameters and results are encoded and decoded as on the
- * network, so that caller and service share no object, and a call behaves much the same when the
- * service moves to another process.
+ * Calls a service that the same application serves: through the server's filters and handlers,
+ * without a socket. Parameters and results are encoded and decoded as on the network, so that
+ * caller and service share no object, and a call behaves much the same when the service moves to
+ * another process.
  */
 record InProcessClient(
         ServerParts parts,
@@ -59,9 +61,12 @@ record InProcessClient(
 
     /** Public methods are called without a token, so that they work while the issuer is down. */
     private boolean needsLogin(Outgoing request) {
+        return !route(request).access().orElse(Access.ANYONE).equals(Access.ANYONE);
+    }
+
+    private Route route(Outgoing request) {
         var target = Target.of(request.target(parts.dispatcher().root()));
-        var route = parts.dispatcher().findOrRefuse(request.method(), target).endpoint().route();
-        return !route.access().orElse(Access.ANYONE).equals(Access.ANYONE);
+        return parts.dispatcher().findOrRefuse(request.method(), target).endpoint().route();
     }
 
     /** Other callers are passed on as they are, but the program has rights only by logging in. */
@@ -88,7 +93,7 @@ record InProcessClient(
         }
         var body = body(request.content(), headers);
         var isStreamed = false;
-        try (var watch = watchdog.watch(effectiveLimit)) {
+        try (var watch = watchdog.watch(interruptAt(request, effectiveLimit))) {
             var response =
                     NestedCalls.run(
                             service,
@@ -98,6 +103,7 @@ record InProcessClient(
                 close(response.body());
                 throw effectiveLimit.timeoutError(request.name() + " of " + label());
             }
+            credentials.explainMissingContext(service, request.name(), response.status());
             var result = nodeResponse(response, shape, body);
             isStreamed = result.content() instanceof NodeResponse.Flow;
             return result;
@@ -106,6 +112,15 @@ record InProcessClient(
                 close(body);
             }
         }
+    }
+
+    /** The caller must wait for a method that runs to its end on the caller's own thread. */
+    private TimeLimit interruptAt(Outgoing request, TimeLimit limit) {
+        return MethodThread.staysOnCallingThread()
+                        && parts.dispatcher().completion().runsToEnd(route(request))
+                ? new TimeLimit(
+                        ticker.nanos() + parts.limits().requestNanos(), false, limit.description())
+                : limit;
     }
 
     /** Streaming requests have no time limit unless the caller has a deadline. */

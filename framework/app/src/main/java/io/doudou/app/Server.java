@@ -8,6 +8,7 @@ import io.doudou.http.Invocation;
 import io.doudou.http.Route;
 import io.doudou.http.client.Client;
 import io.doudou.http.client.Clients;
+import io.doudou.http.dispatch.AbandonedMethods;
 import io.doudou.http.overload.LoadShedding;
 import io.doudou.http.server.Listening;
 import io.doudou.http.server.ServerParts;
@@ -143,6 +144,7 @@ final class Server implements Feature {
                     "cannot close the transport",
                     () -> server.arrivals().ifPresent(Transport.Arrivals::close));
             StopStep.run("cannot close the server", server.port()::close);
+            abandoned(server).close();
         }
         watchdog.close();
     }
@@ -150,13 +152,21 @@ final class Server implements Feature {
     private void drain(Open server, Duration grace) throws InterruptedException {
         var endNanos = ticker.nanos() + grace.toNanos();
         var callsDrained = server.arrivals().isEmpty() || server.arrivals().get().drain(grace);
-        var rest = Duration.ofNanos(Math.max(0, endNanos - ticker.nanos()));
-        if (!server.port().drain(rest) || !callsDrained) {
+        var portDrained = server.port().drain(until(endNanos));
+        if (!abandoned(server).awaitEnd(until(endNanos)) || !portDrained || !callsDrained) {
             LOG.log(
                     Level.WARNING,
                     "requests were still running after {0} ms and were cancelled",
                     graceTimeout.toMillis());
         }
+    }
+
+    private Duration until(long endNanos) {
+        return Duration.ofNanos(Math.max(0, endNanos - ticker.nanos()));
+    }
+
+    private static AbandonedMethods abandoned(Open server) {
+        return server.parts().dispatcher().completion().abandoned();
     }
 
     @Override

@@ -197,12 +197,12 @@ final class Attempts {
             scope.with(Caller.PROGRAM)
                     .call(
                             () ->
-                                    ScopedValue.where(Delivery.CURRENT, delivery)
-                                            .call(
-                                                    () -> {
-                                                        receiver.receive(delivery);
-                                                        return delivery;
-                                                    }));
+                                    Delivery.CURRENT.call(
+                                            delivery,
+                                            () -> {
+                                                receiver.receive(delivery);
+                                                return delivery;
+                                            }));
             return Optional.empty();
         } catch (Throwable thrown) {
             // An Error of the receiver counts as a failed attempt: the next message may succeed.

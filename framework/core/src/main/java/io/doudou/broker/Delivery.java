@@ -1,6 +1,7 @@
 package io.doudou.broker;
 
 import io.doudou.api.Api;
+import io.doudou.work.Work;
 
 import java.util.Optional;
 
@@ -14,13 +15,13 @@ import java.util.Optional;
 @Api
 public record Delivery(String topic, Message message, int attempt) {
 
-    static final ScopedValue<Delivery> CURRENT = ScopedValue.newInstance();
+    static final Work.Key<Delivery> CURRENT = new Work.Key<>();
 
     /**
      * The delivery that this thread is handling; empty outside of a receiver. A method of a topic
      * interface finds the key, headers, offset and time of its event here.
      */
     public static Optional<Delivery> current() {
-        return CURRENT.isBound() ? Optional.of(CURRENT.get()) : Optional.empty();
+        return Optional.ofNullable(CURRENT.get());
     }
 }

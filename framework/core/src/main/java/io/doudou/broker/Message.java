@@ -4,6 +4,8 @@ import io.doudou.api.Api;
 import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 import io.doudou.call.RecordedStep;
+import io.doudou.work.Cancellation;
+import io.doudou.work.Work;
 
 import org.jspecify.annotations.Nullable;
 
@@ -267,6 +269,9 @@ public final class Message {
      * other headers are kept. Brokers call it when they publish.
      */
     public Message sentIn(CallScope scope) {
+        if (!Work.isInTransaction()) {
+            Cancellation.noteWrite();
+        }
         var isNew = EventId.isDue(this, source.isStored());
         // A stored message keeps its tenant, or its lack of one, in whichever work it is passed on.
         var attribution = source.isStored() ? Map.<String, String>of() : Attribution.headers(scope);

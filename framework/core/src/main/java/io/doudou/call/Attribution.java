@@ -37,7 +37,7 @@ public record Attribution(@Nullable Tenant tenant, String cause, @Nullable Boole
     static final Attribution NONE = new Attribution(null, "", null);
 
     public static Attribution of(CallScope scope) {
-        return MetadataWithCaller.attributionOf(scope.metadata());
+        return CallState.of(scope).attribution();
     }
 
     /** That of work for a caller who has just logged in. */
@@ -115,14 +115,7 @@ public record Attribution(@Nullable Tenant tenant, String cause, @Nullable Boole
 
     /** Returns the scope with this attribution. */
     public CallScope in(CallScope scope) {
-        return equals(of(scope))
-                ? scope
-                : new CallScope(
-                        scope.requestId(),
-                        scope.deadlineNanos(),
-                        scope.traceParent(),
-                        scope.traceState(),
-                        MetadataWithCaller.with(scope.metadata(), this));
+        return equals(of(scope)) ? scope : CallState.of(scope).with(this).in(scope);
     }
 
     private boolean sendsActor() {

@@ -3,21 +3,25 @@ package io.doudou.call;
 import io.doudou.api.Api;
 import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
+import io.doudou.work.Cancellation;
+import io.doudou.work.Work;
 
 import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /**
  * The context of the current call: deadline, request id, trace and metadata. Immutable. A handler's
- * outgoing calls inherit it, as do threads forked with structured concurrency, but no others.
+ * outgoing calls inherit it, as do the tasks of {@link Parallel}. Scopes of different callers or
+ * tenants are not equal.
  *
  * @param requestId identifies the request in the logs of all services; empty outside of a call
- * @param deadlineNanos when the caller stops waiting, on the scale of {@link
+ * @param deadlineNanos when the work is cancelled, on the scale of {@link
  *     io.doudou.time.Ticker#nanos}; empty for no deadline
  * @param traceParent the W3C {@code traceparent} header, empty when the call is not traced
  * @param traceState the W3C {@code tracestate} header
@@ -38,7 +42,7 @@ public record CallScope(
 
     /** Header names are case-insensitive, but baggage names must keep their spelling. */
     private static Map<String, String> withoutCredentials(Map<String, String> metadata) {
-        if (metadata instanceof MetadataWithCaller) {
+        if (metadata instanceof ScopeMetadata) {
             return metadata;
         }
         if (metadata.isEmpty()) {
@@ -69,11 +73,9 @@ public record CallScope(
                 requestId, OptionalLong.empty(), Optional.empty(), Optional.empty(), Map.of());
     }
 
-    private static final ScopedValue<CallScope> CURRENT = ScopedValue.newInstance();
-
     /** The scope of the current thread; {@link #NONE} outside of a call. Never null. */
     public static CallScope current() {
-        return CURRENT.orElse(NONE);
+        return Work.view(CallScope.class, CallState::view);
     }
 
     /**
@@ -114,15 +116,13 @@ public record CallScope(
         more.putAll(metadata);
         more.remove(name);
         more.put(name, value);
-        var scope = new CallScope(requestId, deadlineNanos, traceParent, traceState, more);
-        var called = Attribution.of(this).in(hasCaller() ? scope.with(caller()) : scope);
-        var step = RecordedStep.of(this);
-        return step == null ? called : step.in(called);
+        var entries = Collections.unmodifiableMap(more);
+        return CallState.copy(this, new ScopeMetadata(entries, ScopeMetadata.workOf(this)));
     }
 
     /** The authenticated caller; {@link Caller#UNKNOWN} for an anonymous call. */
     public Caller caller() {
-        return MetadataWithCaller.callerOf(metadata);
+        return CallState.of(this).caller();
     }
 
     /**
@@ -130,7 +130,17 @@ public record CallScope(
      * events do; a thread that has inherited no scope does not.
      */
     public boolean hasCaller() {
-        return MetadataWithCaller.hasCaller(metadata);
+        return CallState.of(this).hasCaller();
+    }
+
+    /**
+     * Whether the caller of the request has hung up, or its deadline has passed. A method that may
+     * write is not interrupted then, and can ask this to leave out work. False outside of a
+     * request.
+     */
+    public boolean hasCallerLeft() {
+        var cancellation = Cancellation.of(ScopeMetadata.workOf(this));
+        return cancellation != null && cancellation.hasCallerLeft();
     }
 
     /**
@@ -151,8 +161,7 @@ public record CallScope(
         if (hasCaller() && caller() == other) {
             return this;
         }
-        var called = MetadataWithCaller.with(metadata, other);
-        return new CallScope(requestId, deadlineNanos, traceParent, traceState, called);
+        return CallState.of(this).with(other).in(this);
     }
 
     /** Returns a copy with this timeout, unless the current deadline is earlier. */
@@ -176,6 +185,24 @@ public record CallScope(
 
     /** Runs {@code work} with this scope bound. */
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
-        return ScopedValue.where(CURRENT, this).<R, X>call(work);
+        return CallState.workFor(this).<R, X>call(work);
+    }
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof CallScope that
+                && requestId.equals(that.requestId)
+                && deadlineNanos.equals(that.deadlineNanos)
+                && traceParent.equals(that.traceParent)
+                && traceState.equals(that.traceState)
+                && metadata.equals(that.metadata)
+                && caller().equals(that.caller())
+                && actor().equals(that.actor())
+                && Objects.equals(Attribution.of(this).tenant(), Attribution.of(that).tenant());
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(requestId, deadlineNanos, caller(), Attribution.of(this).tenant());
     }
 }

@@ -221,7 +221,8 @@ public final class Caller {
 
     /** Like {@link #run}, for work that has a result. */
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
-        return CallScope.current().with(this).<R, X>call(work);
+        var own = CallScope.current().with(this);
+        return ScopedSpliterator.keeping(own, own.<R, X>call(work));
     }
 
     @Override

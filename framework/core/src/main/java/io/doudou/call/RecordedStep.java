@@ -20,17 +20,12 @@ public interface RecordedStep {
 
     /** The step of a scope, or null; an {@code Optional} would cost an allocation. */
     static @Nullable RecordedStep of(CallScope scope) {
-        return MetadataWithCaller.stepOf(scope.metadata());
+        return CallState.of(scope).step();
     }
 
     /** Returns a copy of the scope with this step. */
     default CallScope in(CallScope scope) {
-        return new CallScope(
-                scope.requestId(),
-                scope.deadlineNanos(),
-                scope.traceParent(),
-                scope.traceState(),
-                MetadataWithCaller.with(scope.metadata(), this));
+        return CallState.of(scope).with(this).in(scope);
     }
 
     /**
@@ -38,7 +33,7 @@ public interface RecordedStep {
      * binding a second one. False if the scope has a step, or no place for one.
      */
     default boolean adopt(CallScope scope) {
-        return MetadataWithCaller.adopt(scope.metadata(), this);
+        return CallState.of(scope).adopt(this);
     }
 
     /** Whether its work must run in a new scope. A waiting thread pays for each frame of one. */

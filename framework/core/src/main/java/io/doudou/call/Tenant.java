@@ -76,7 +76,11 @@ public final class Tenant {
         }
         throw new IllegalStateException(
                 "this work has no tenant: run it with Tenant.of(id).run(...), or across all with"
-                        + " Tenant.ALL.run(...)");
+                        + " Tenant.ALL.run(...)"
+                        + (scope.hasCaller()
+                                ? ""
+                                : "; a thread that works for a handler gets its tenant from"
+                                        + " Parallel.executor()"));
     }
 
     /** The tenant of the current work; empty if it has none. */
@@ -98,10 +102,11 @@ public final class Tenant {
                 });
     }
 
-    /** Like {@link #run}, for work that has a result. */
+    /** Like {@link #run}, for work that has a result. A lazy {@code Stream} keeps this tenant. */
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
         var scope = CallScope.current();
-        return Attribution.of(scope).withTenant(this).in(scope).<R, X>call(work);
+        var own = Attribution.of(scope).withTenant(this).in(scope);
+        return ScopedSpliterator.keeping(own, own.<R, X>call(work));
     }
 
     @Override

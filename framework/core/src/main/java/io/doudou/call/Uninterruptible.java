@@ -1,13 +1,17 @@
 package io.doudou.call;
 
 import io.doudou.api.Api;
+import io.doudou.work.Cancellation;
+import io.doudou.work.Handover;
+import io.doudou.work.Work;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.OptionalLong;
 
 /**
- * Runs work to its end, even if the caller hangs up or its deadline passes meanwhile.
+ * Runs work to its end, even if its thread is interrupted meanwhile: for a stream, a job, or a
+ * method that must outlast the time limit of the server.
  *
  * <pre>{@code
  * public Receipt pay(Order order) {
@@ -19,8 +23,8 @@ import java.util.OptionalLong;
  * }</pre>
  *
  * <p>The work runs on a thread of its own, in the current {@link CallScope} without its deadline.
- * Other state of the calling thread, such as a database transaction, does not reach it. The calling
- * thread waits, and keeps its interrupt for later.
+ * It joins the open database transaction, and has the keys of a method that takes effect once. The
+ * calling thread waits, and keeps its interrupt for later.
  */
 @Api
 public final class Uninterruptible {
@@ -61,6 +65,8 @@ public final class Uninterruptible {
     /** The work and its outcome, which is read after its thread has ended. */
     private static final class Run<T extends @Nullable Object, X extends Throwable>
             implements Runnable {
+        private final Work context = Work.handOverCurrent(Handover.AWAITED);
+        private final Cancellation cancellation = Cancellation.apartFromCurrent();
         private final CallScope scope;
         private final ScopedValue.CallableOp<T, X> work;
         private @Nullable T result;
@@ -74,10 +80,15 @@ public final class Uninterruptible {
         @Override
         public void run() {
             try {
-                result = scope.call(work);
+                context.call(() -> cancellation.call(() -> scope.call(this::runWork)));
             } catch (Throwable thrown) {
                 failure = thrown;
             }
+        }
+
+        private boolean runWork() throws X {
+            result = work.call();
+            return true;
         }
 
         // The work throws only X or unchecked exceptions, and returns null only if T allows it.

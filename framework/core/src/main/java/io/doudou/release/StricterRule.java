@@ -210,7 +210,15 @@ public enum StricterRule {
             "0.5.0",
             "no error, but another header: an event has the name of the user whose request caused"
                     + " it"),
-    MIGRATION_VERSIONS("0.5.0", "two migrations with one version");
+    MIGRATION_VERSIONS("0.5.0", "two migrations with one version"),
+    HANDLERS_RUN_TO_END(
+            "0.6.0",
+            "no error, but longer work: a caller that leaves no longer interrupts a method that may"
+                    + " write"),
+    TRANSACTIONS_ACROSS_THREADS(
+            "0.6.0",
+            "at run time: a write of another thread that has the call scope of an open transaction;"
+                    + " Uninterruptible joins the transaction");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

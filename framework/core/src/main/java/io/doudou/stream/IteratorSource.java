@@ -8,6 +8,7 @@ import java.util.Iterator;
 final class IteratorSource<T> implements Source<T> {
 
     private final Iterator<? extends T> values;
+    private final CreatorScope scope = CreatorScope.current();
     private volatile boolean closed;
 
     IteratorSource(Iterator<? extends T> values) {
@@ -19,7 +20,7 @@ final class IteratorSource<T> implements Source<T> {
         if (closed) {
             throw new IllegalStateException("the source is closed");
         }
-        return values.hasNext() ? values.next() : null;
+        return scope.<@Nullable T>get(() -> values.hasNext() ? values.next() : null);
     }
 
     @Override

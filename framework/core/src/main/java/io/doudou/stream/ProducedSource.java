@@ -1,13 +1,12 @@
 package io.doudou.stream;
 
-import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
-import io.doudou.call.Tenant;
 import io.doudou.fault.Cancelled;
+import io.doudou.work.Handover;
+import io.doudou.work.Work;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -23,8 +22,7 @@ final class ProducedSource<T> implements Source<T> {
 
     private final Producer<T> producer;
 
-    /** That of the work which created the source; the reader may work for another. */
-    private final Optional<Tenant> tenant = Tenant.find();
+    private final CreatorScope creator = CreatorScope.current();
 
     private final Queue<Event<T>> made = new ConcurrentLinkedQueue<>();
 
@@ -73,11 +71,9 @@ final class ProducedSource<T> implements Source<T> {
             throw new IllegalStateException("the source is closed");
         }
         if (thread == null) {
-            var reading = CallScope.current();
-            var scope =
-                    tenant.map(it -> Attribution.of(reading).withTenant(it).in(reading))
-                            .orElse(reading);
-            Runnable run = () -> scope.call(this::run);
+            var scope = creator.forReader(CallScope.current());
+            var work = Work.handOverCurrent(Handover.SCOPE);
+            Runnable run = () -> work.call(() -> scope.call(this::run));
             var made = Thread.ofVirtual().name("doudou-source").unstarted(run);
             thread = made;
             made.start();

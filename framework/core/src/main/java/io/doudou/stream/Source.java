@@ -58,17 +58,18 @@ public interface Source<T> extends Iterable<T>, AutoCloseable {
 
     /**
      * A source of the values that {@code producer} puts into its sink. The producer runs on a
-     * virtual thread of its own from the first read on, in the reader's call scope, waits in {@link
-     * Sink#put} until the reader asks for the value, and is interrupted when the source is closed.
-     * The reader gets the producer's exception, a checked one in an {@link IllegalStateException}.
+     * virtual thread of its own from the first read on, in the call scope of its creator, waits in
+     * {@link Sink#put} until the reader asks for the value, and is interrupted when the source is
+     * closed. The reader gets the producer's exception, a checked one in an {@link
+     * IllegalStateException}.
      */
     static <T> Source<T> from(Producer<T> producer) {
         return new ProducedSource<>(producer);
     }
 
-    /** Returns a source that converts each value when it is read. */
+    /** Returns a source that converts each value when it is read, in the current call scope. */
     default <R> Source<R> map(Function<? super T, ? extends R> change) {
-        return new MappedSource<>(this, change);
+        return new MappedSource<>(this, change, CreatorScope.current());
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.doudou.time;
 
 import io.doudou.api.Internal;
+import io.doudou.work.Work;
 
 import java.time.Clock;
 import java.time.ZoneId;
@@ -17,18 +18,19 @@ import java.time.ZoneId;
 @Internal
 public final class WallClock {
 
-    private static final ScopedValue<Clock> CURRENT = ScopedValue.newInstance();
+    private static final Work.Key<Clock> CURRENT = new Work.Key<>();
 
     private WallClock() {}
 
     /** The clock of the current thread. */
     public static Clock current() {
-        return CURRENT.isBound() ? CURRENT.get() : Clock.system(ZoneId.systemDefault());
+        var bound = CURRENT.get();
+        return bound != null ? bound : Clock.system(ZoneId.systemDefault());
     }
 
     /** Runs {@code work} with this clock. */
     public static <R, X extends Throwable> R bound(
             Clock clock, ScopedValue.CallableOp<? extends R, X> work) throws X {
-        return ScopedValue.where(CURRENT, clock).<R, X>call(work);
+        return CURRENT.<R, X>call(clock, work);
     }
 }

@@ -43,8 +43,8 @@ class EventIdTest {
         var bakery = Tenant.of("bakery").call(CallScope::current);
 
         var again =
-                ScopedValue.where(Delivery.CURRENT, new Delivery("paid", received, 1))
-                        .call(() -> received.sentIn(bakery));
+                Delivery.CURRENT.call(
+                        new Delivery("paid", received, 1), () -> received.sentIn(bakery));
 
         assertThat(again.scope().call(Tenant::current).id()).isEqualTo("bakery");
         assertThat(received.sentIn(bakery).scope().call(Tenant::current).id())

@@ -1,5 +1,9 @@
 package io.doudou.data;
 
+import io.doudou.work.ConfinedPart;
+import io.doudou.work.Handover;
+import io.doudou.work.Work;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.ScopedValue.CallableOp;
@@ -11,30 +15,40 @@ final class CurrentSession {
             "Spring does not know database.transaction, so code with NOT_SUPPORTED or NEVER joins"
                     + " it, as with SUPPORTS: let Spring begin the outer transaction";
 
-    /** The transactions of {@link Database#transaction}. */
-    private final ScopedValue<Session> scoped = ScopedValue.newInstance();
-
-    /** The transactions of jOOQ and JDBC, which begin in one call and end in another. */
-    @SuppressWarnings("ThreadLocalUsage") // A thread has a transaction for each database.
-    private final ThreadLocal<@Nullable Entry> entered = new ThreadLocal<>();
+    /** Bound by {@link Database#transaction}, and entered by the transactions of jOOQ and JDBC. */
+    private final Work.Key<ConfinedPart> key = new Work.Key<>();
 
     private final Libraries libraries;
+    private final boolean isStrict;
 
-    CurrentSession(Libraries libraries) {
+    /**
+     * @param isStrict whether a transaction also binds threads that earlier releases left out of it
+     */
+    CurrentSession(Libraries libraries, boolean isStrict) {
         this.libraries = libraries;
+        this.isStrict = isStrict;
     }
 
     /** The transaction of this thread; null outside of one. */
     @Nullable Session get() {
-        if (scoped.isBound()) {
-            var session = scoped.get();
+        if (key.get() instanceof Bound bound) {
+            var session = bound.session;
             if (session.libraries().isOutsideSpring() && libraries.spring().wantsNone()) {
                 libraries.hint(STILL_JOINED);
             }
             return session.isOpen() ? session : null;
         }
+        return entered();
+    }
+
+    /** The transaction of the thread that this one works for, if it cannot join that; else null. */
+    @Nullable ForeignTransaction foreign() {
+        return key.get() instanceof ForeignTransaction foreign ? foreign : null;
+    }
+
+    private @Nullable Session entered() {
         var entry = innermost();
-        return entry == null || isSuspended(entry.session().libraries()) ? null : entry.session();
+        return entry == null || isSuspended(entry.session.libraries()) ? null : entry.session;
     }
 
     private boolean isSuspended(LibraryParts parts) {
@@ -46,7 +60,7 @@ final class CurrentSession {
         session.libraries().setOutsideSpring(!libraries.spring().wantsNone());
         var restore = libraries.includeSpring();
         try {
-            return ScopedValue.where(scoped, session).call(work);
+            return key.<T, X>call(new Bound(session), work);
         } finally {
             restore.run();
         }
@@ -54,30 +68,75 @@ final class CurrentSession {
 
     /** Makes a transaction that of this thread, until it ends. */
     void enter(Session session) {
-        entered.set(new Entry(session, innermost()));
+        key.enter(new Entry(session, innermost()));
     }
 
     /** Forgets a transaction that was entered, and ends now. */
     void leave(Session session) {
         var entry = innermost();
-        if (entry != null && entry.session().equals(session)) {
-            entry = entry.suspended();
+        if (entry != null && entry.session.equals(session)) {
+            entry = entry.suspended;
         }
-        if (entry == null) {
-            entered.remove();
-        } else {
-            entered.set(entry);
-        }
+        key.enter(entry);
     }
 
     /** Skips the transactions that another thread has ended. */
     private @Nullable Entry innermost() {
-        var entry = entered.get();
-        while (entry != null && !entry.session().isOpen()) {
-            entry = entry.suspended();
+        var entry = (Entry) key.entered();
+        while (entry != null && !entry.session.isOpen()) {
+            entry = entry.suspended;
         }
         return entry;
     }
 
-    private record Entry(Session session, @Nullable Entry suspended) {}
+    /** Spring keeps its state in its own thread, so no other can join its transaction. */
+    private @Nullable ConfinedPart forOtherThread(@Nullable Session session, Handover way) {
+        if (session == null || !session.isOpen()) {
+            return null;
+        }
+        boolean joins =
+                way == Handover.AWAITED
+                        && !session.libraries().isOfSpring()
+                        && (isStrict || SoleTransaction.of(session) != null);
+        return joins ? new Bound(session) : new ForeignTransaction(session, way, isStrict);
+    }
+
+    private final class Bound implements ConfinedPart {
+        private final Session session;
+
+        Bound(Session session) {
+            this.session = session;
+        }
+
+        @Override
+        public @Nullable ConfinedPart handOver(Handover way) {
+            return forOtherThread(session, way);
+        }
+
+        @Override
+        public boolean isOpenTransaction() {
+            return session.isOpen();
+        }
+    }
+
+    /** Asked only on the thread that has entered it. */
+    private final class Entry implements ConfinedPart {
+        private final Session session;
+        private final @Nullable Entry suspended;
+
+        Entry(Session session, @Nullable Entry suspended) {
+            this.session = session;
+            this.suspended = suspended;
+        }
+
+        @Override
+        public @Nullable ConfinedPart handOver(Handover way) {
+            return forOtherThread(entered(), way);
+        }
+
+        @Override
+        public boolean isOpenTransaction() {
+            return entered() != null;
+        }
+    }
 }

@@ -63,7 +63,8 @@ public final class Database implements Resource {
         this.settings = settings;
         this.connections = new Connections(address, current, settings, taken);
         this.transactions =
-                new Transactions(connections, new Libraries(connections, settings, taken));
+                new Transactions(
+                        connections, new Libraries(connections, settings, taken), settings);
         this.statements = new Statements(transactions, settings);
         this.shared = new SharedDataSource(transactions, false);
         transactions.libraries().share(shared);

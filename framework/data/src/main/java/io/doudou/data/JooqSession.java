@@ -9,7 +9,6 @@ import org.jooq.ExecuteContext;
 import org.jooq.ExecuteListener;
 import org.jooq.RecordMapperProvider;
 import org.jooq.Select;
-import org.jooq.conf.Settings;
 import org.jooq.impl.DSL;
 import org.jooq.impl.DefaultConfiguration;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +38,7 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
                         .onEnd(JooqSession::requireNotLeftOpen));
         configuration.set(new OwnConversions(configuration.converterProvider()));
         configuration.setAppending(checks);
+        configuration.setAppending(LazyQueries.check());
         configuration.setAppending(TenantQueries.keptStatements());
 
         configuration.set(new JooqExecutors(transactions, configuration.executorProvider()));
@@ -56,7 +56,7 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
         configuration.set(new JooqTransactions(transactions));
         // Each connection has raised that length; jOOQ would need several statements in one for it.
         configuration.set(
-                new Settings()
+                new LazyQueries()
                         .withExecuteLogging(false)
                         .withRenderGroupConcatMaxLenSessionVariable(false));
         configuration.setAppending(

@@ -287,6 +287,10 @@ final class LentConnection implements InvocationHandler {
     void beforeStatement(String sql) throws SQLException {
         requireOpen();
         var session = session();
+        if (!sql.regionMatches(true, 0, "select", 0, "select".length())
+                && ForeignTransaction.mayWrite(sql, dialect())) {
+            Transactions.noteWrite(session);
+        }
         if (session == null) {
             Interrupts.check();
             if (transactions.current() != null && hasStatement(sql, SqlEffect::writes)) {

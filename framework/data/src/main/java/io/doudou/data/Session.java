@@ -7,6 +7,7 @@ import io.doudou.data.engine.Interrupts;
 import io.doudou.data.engine.SqlEffect;
 import io.doudou.data.sql.Jdbc;
 import io.doudou.fault.Cancelled;
+import io.doudou.work.Cancellation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,7 @@ final class Session {
     private int isolationLevel;
     private int implicitCommits;
     private boolean isUsed;
+    private boolean hasWritten;
     private boolean isReusable = true;
     private volatile boolean isOpen = true;
 
@@ -145,6 +147,10 @@ final class Session {
     /** Whether a statement may have run. */
     boolean isUsed() {
         return isUsed;
+    }
+
+    void markWritten() {
+        hasWritten = true;
     }
 
     /** Whether a nested transaction is running. */
@@ -459,6 +465,9 @@ final class Session {
                     : Failures.ofCommit(failure);
         }
         end();
+        if (hasWritten) {
+            Cancellation.noteWrite();
+        }
     }
 
     private void requireCommittable() {

@@ -3,6 +3,9 @@ package io.doudou.data;
 import io.doudou.data.Transaction.Isolation;
 import io.doudou.fault.Fault;
 import io.doudou.option.Durations;
+import io.doudou.work.ConfinedPart;
+import io.doudou.work.Handover;
+import io.doudou.work.Work;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +19,7 @@ import java.util.concurrent.Callable;
  * takes effect once. The transactions that it opens are nested, so it checks their terms. Confined
  * to one thread.
  */
-final class SoleTransaction {
+final class SoleTransaction implements ConfinedPart {
 
     static final String IMPLICIT_COMMIT =
             "this statement would commit the key of a call or event that takes effect once, before"
@@ -28,7 +31,7 @@ final class SoleTransaction {
                     + " that of its Inbox, so a repeat may double this write: use the same object,"
                     + " or make the write idempotent";
 
-    private static final ScopedValue<Optional<SoleTransaction>> CURRENT = ScopedValue.newInstance();
+    private static final Work.Key<SoleTransaction> CURRENT = new Work.Key<>();
 
     private final Transactions owner;
     private final Session session;
@@ -54,7 +57,7 @@ final class SoleTransaction {
 
     <T> T call(Callable<T> work) throws Exception {
         try {
-            return ScopedValue.where(CURRENT, Optional.of(this)).call(work::call);
+            return CURRENT.call(this, work::call);
         } catch (Fault refusal) {
             if (hasOwnTransaction) {
                 owner.libraries()
@@ -84,11 +87,17 @@ final class SoleTransaction {
     }
 
     static <T> T without(Callable<T> work) throws Exception {
-        return ScopedValue.where(CURRENT, Optional.empty()).call(work::call);
+        return CURRENT.call(null, work::call);
     }
 
     private static Optional<SoleTransaction> current() {
-        return CURRENT.orElse(Optional.empty());
+        return Optional.ofNullable(CURRENT.get());
+    }
+
+    /** A thread that does not join the transaction only asks which database it is in. */
+    @Override
+    public @Nullable ConfinedPart handOver(Handover way) {
+        return session.isOpen() ? this : null;
     }
 
     /** Notes that a transaction has returned which would be committed without the annotation. */

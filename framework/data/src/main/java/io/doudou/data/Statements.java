@@ -66,6 +66,7 @@ final class Statements {
 
     /** Runs one statement of a DAO that changes rows. */
     <T> T changing(Supplier<T> statement) {
+        Transactions.noteWrite(transactions.current());
         return connections.commitTurns().isNeeded() && transactions.current() == null
                 ? transactions.call(Transaction.PLAIN, () -> statement.get())
                 : statement.get();
@@ -74,6 +75,7 @@ final class Statements {
     /** Runs several statements of a DAO, which fail as one. */
     <T extends @Nullable Object> T atomically(CallableOp<T, RuntimeException> statements) {
         var session = transactions.current();
+        Transactions.noteWrite(session);
         return session == null
                 ? transactions.call(Transaction.PLAIN, statements)
                 : session.nested(statements);

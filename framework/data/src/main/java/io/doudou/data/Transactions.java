@@ -1,5 +1,9 @@
 package io.doudou.data;
 
+import io.doudou.option.Settings;
+import io.doudou.release.StricterRule;
+import io.doudou.work.Cancellation;
+
 import org.jspecify.annotations.Nullable;
 
 import java.lang.ScopedValue.CallableOp;
@@ -15,10 +19,12 @@ final class Transactions {
     private final CurrentSession sessions;
     private final Random jitter = new Random();
 
-    Transactions(Connections connections, Libraries libraries) {
+    Transactions(Connections connections, Libraries libraries, Settings settings) {
         this.connections = connections;
         this.libraries = libraries;
-        this.sessions = new CurrentSession(libraries);
+        this.sessions =
+                new CurrentSession(
+                        libraries, StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(settings));
     }
 
     /** The transaction of this thread; null outside of one. */
@@ -60,6 +66,15 @@ final class Transactions {
         }
     }
 
+    /** Tells the current request of a write, as soon as no rollback can undo it. */
+    static void noteWrite(@Nullable Session session) {
+        if (session == null) {
+            Cancellation.noteWrite();
+        } else {
+            session.markWritten();
+        }
+    }
+
     /** Borrows a connection for work that joins no transaction. */
     Connection connect() {
         return isInHiddenTransaction() ? connections.connect(this::refuseWrite) : borrow();
@@ -74,6 +89,14 @@ final class Transactions {
     }
 
     private Connection borrow() {
+        var foreign = sessions.foreign();
+        if (foreign != null) {
+            return connections.connect(
+                    execution -> {
+                        foreign.check(execution.sql(), connections);
+                        return _ -> {};
+                    });
+        }
         return SoleTransaction.isOutside(this)
                 ? connections.connect(this::warnOfWrite)
                 : connections.connect();

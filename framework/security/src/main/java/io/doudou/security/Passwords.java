@@ -8,9 +8,11 @@ import io.doudou.http.Handler;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.time.Ticker;
+import io.doudou.work.Work;
 
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -34,7 +36,7 @@ public final class Passwords {
     /** The address of callers in this process. */
     private static final String MEMORY = "memory";
 
-    private static final ScopedValue<String> ADDRESS = ScopedValue.newInstance();
+    private static final Work.Key<String> ADDRESS = new Work.Key<>();
 
     private final GuessLimit guesses;
     private final HashBudget budget;
@@ -71,8 +73,7 @@ public final class Passwords {
     private static Response withAddress(Request request, Handler next) throws Exception {
         return request.remoteAddress().equals(MEMORY)
                 ? next.handle(request)
-                : ScopedValue.where(ADDRESS, request.remoteAddress())
-                        .call(() -> next.handle(request));
+                : ADDRESS.call(request.remoteAddress(), () -> next.handle(request));
     }
 
     /**
@@ -96,7 +97,7 @@ public final class Passwords {
      * @throws IllegalArgumentException when the hash has an unsupported format
      */
     public void check(String name, String password, Optional<String> hash) {
-        var address = ADDRESS.orElse(MEMORY);
+        var address = Objects.requireNonNullElse(ADDRESS.get(), MEMORY);
         guesses.check(address, name);
         var own = hash.map(HashFunction::of);
         var others = decoys.beside(own);

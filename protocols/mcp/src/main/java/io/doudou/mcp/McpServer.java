@@ -88,7 +88,7 @@ final class McpServer implements Protocol.Server {
                         Breakpoints.outlast(settings.get(HttpOptions.REQUEST_TIMEOUT)).toNanos());
         checkFree(own);
         var route = Route.of("Mcp", "POST", own, this::message).allowing(access(settings));
-        this.guarded = dispatcher.endpointFor(route).chain();
+        this.guarded = dispatcher.envelope(route);
         this.open =
                 dispatcher.endpointFor(Route.of("McpMetadata", "GET", own, this::other)).chain();
     }

@@ -26,6 +26,9 @@ final class LimitedRoutes {
     /** Waits 25 ms behind a pool of 8. */
     static final String POOLED = "/pooled";
 
+    /** The same as a POST, which goes on when its caller has left. */
+    static final String POSTED = "/posted";
+
     /** Waits 100 ms behind a pool of 8. */
     static final String SLOW = "/slow";
 
@@ -71,10 +74,17 @@ final class LimitedRoutes {
                                 .producing(MediaType.ANY))
                 .route(get(COMPUTED, _ -> Response.of(compute(steps) == 0 ? 500 : 204)))
                 .route(get(POOLED, counted(runs, POOLED, pooled(Duration.ofMillis(25)))))
+                .route(
+                        Route.of(POSTED, "POST", POSTED, pooled(Duration.ofMillis(25)))
+                                .producingNothing())
                 .route(get(SLOW, pooled(Duration.ofMillis(100))))
                 .route(get(FORWARDED, forwarding(next, SLOW)))
                 .route(get(FIRST, counted(runs, FIRST, forwarding(next, SECOND))))
                 .route(get(SECOND, forwarding(next, POOLED)));
+    }
+
+    static BenchRequest request(String path) {
+        return new BenchRequest(path.equals(POSTED) ? "POST" : "GET", path, "");
     }
 
     private static Route get(String path, Handler handler) {

@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 record OverloadBench(Duration overload, Report report) {
 
     private static final List<String> PARTS =
-            List.of("computed", "pooled", "forwarded", "chain", "spring");
+            List.of("computed", "pooled", "posted", "forwarded", "chain", "spring");
 
     private static final int FACTOR = 3;
     private static final int CALLERS_FOR_CAPACITY = 16;
@@ -61,6 +61,7 @@ record OverloadBench(Duration overload, Report report) {
         switch (part) {
             case "computed" -> alone(part, LimitedRoutes.COMPUTED);
             case "pooled" -> alone(part, LimitedRoutes.POOLED);
+            case "posted" -> alone(part, LimitedRoutes.POSTED);
             case "forwarded" -> forwarded();
             case "chain" -> chain();
             default -> {
@@ -186,7 +187,7 @@ record OverloadBench(Duration overload, Report report) {
         try (var connection = new PlainConnection(port, Duration.ofMinutes(1))) {
             var responses = 0;
             for (; System.nanoTime() - endNanos < 0; responses++) {
-                connection.exchange(BenchRequest.get(path).bytes(port));
+                connection.exchange(LimitedRoutes.request(path).bytes(port));
             }
             return responses;
         }
@@ -200,7 +201,7 @@ record OverloadBench(Duration overload, Report report) {
             List<BenchRequest> others)
             throws IOException {
         report.progress("%s: offers %.0f requests a second".formatted(name, FACTOR * capacity));
-        var request = BenchRequest.get(path);
+        var request = LimitedRoutes.request(path);
         var heavy = new Flow(request, FACTOR * capacity, Duration.ZERO, overload);
         var light = new Flow(request, capacity / 2, overload, overload.plus(AFTERWARDS));
         var flows = new ArrayList<>(List.of(heavy, light));

@@ -57,7 +57,7 @@ class CutReleaseTest {
                         "check.sh .",
                         "site ")
                 .contains(LONG, "test --built timing", "soak --only nodes,redis,nats,consul")
-                .endsWith("soak --only database,once", "test text", "package --sign");
+                .endsWith("soak --only database,once,transfers", "test text", "package --sign");
         assertThat(folder.output("tree/dev/version")).isEqualTo("7.1.0");
     }
 
@@ -68,7 +68,7 @@ class CutReleaseTest {
 
         assertThat(failed.code()).isOne();
         assertThat(failed.output()).contains("FAILED: dev/test long", "Nothing was released");
-        assertThat(ran()).endsWith("soak --only database,once");
+        assertThat(ran()).endsWith("soak --only database,once,transfers");
         assertThat(folder.output("tree/dev/version")).contains("-alpha-");
 
         folder.write("fails", "");
@@ -105,11 +105,11 @@ class CutReleaseTest {
 
         commitTest("OwnTest", "extends SharedTest { int changed; }");
         run("dev/cut-release --check");
-        assertThat(ran()).contains(LONG).doesNotContain("soak --only database,once");
+        assertThat(ran()).contains(LONG).doesNotContain("soak --only database,once,transfers");
 
         commitTest("SharedTest", "{ int changed; }");
         run("dev/cut-release --check");
-        assertThat(ran()).contains(LONG, "soak --only database,once");
+        assertThat(ran()).contains(LONG, "soak --only database,once,transfers");
     }
 
     @Test
@@ -120,7 +120,9 @@ class CutReleaseTest {
         folder.output("cd tree && git add . && git commit -q -m fixture");
         run("dev/cut-release --check");
 
-        assertThat(ran()).contains(LONG, "soak --only database,once").doesNotContain("check.sh .");
+        assertThat(ran())
+                .contains(LONG, "soak --only database,once,transfers")
+                .doesNotContain("check.sh .");
     }
 
     @Test
@@ -130,11 +132,11 @@ class CutReleaseTest {
 
         folder.output("rm -r .cache");
         run("dev/cut-release --check");
-        assertThat(ran()).contains("site ").doesNotContain("soak --only database,once");
+        assertThat(ran()).contains("site ").doesNotContain("soak --only database,once,transfers");
 
         folder.output("cd tree && touch New.java && git add . && git commit -q -m next");
         assertThat(run("dev/cut-release").code()).isZero();
-        assertThat(ran()).contains("soak --only database,once");
+        assertThat(ran()).contains("soak --only database,once,transfers");
         assertThat(home.resolve("tree/dev/test.d/passed.tsv")).doesNotExist();
     }
 

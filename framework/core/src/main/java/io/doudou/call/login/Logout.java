@@ -1,12 +1,14 @@
 package io.doudou.call.login;
 
+import io.doudou.work.Work;
+
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
 /** Tells the streams of a request that its login has ended before its expiry. */
 public final class Logout {
 
-    private static final ScopedValue<Optional<BooleanSupplier>> CURRENT = ScopedValue.newInstance();
+    private static final Work.Key<BooleanSupplier> CURRENT = new Work.Key<>();
 
     private Logout() {}
 
@@ -18,13 +20,13 @@ public final class Logout {
     public static <R> R watch(
             Optional<BooleanSupplier> hasHappened, ScopedValue.CallableOp<R, Exception> handling)
             throws Exception {
-        return hasHappened.isEmpty() && !CURRENT.isBound()
+        return hasHappened.isEmpty() && CURRENT.get() == null
                 ? handling.call()
-                : ScopedValue.where(CURRENT, hasHappened).call(handling);
+                : CURRENT.call(hasHappened.orElse(null), handling);
     }
 
     /** Whether the user of the current request has logged out, if that can happen. */
     public static Optional<BooleanSupplier> current() {
-        return CURRENT.isBound() ? CURRENT.get() : Optional.empty();
+        return Optional.ofNullable(CURRENT.get());
     }
 }

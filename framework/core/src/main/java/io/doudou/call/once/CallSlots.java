@@ -1,8 +1,10 @@
 package io.doudou.call.once;
 
+import io.doudou.fault.Cancelled;
 import io.doudou.fault.Fault;
 
 import java.util.BitSet;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -19,14 +21,17 @@ import java.util.function.Predicate;
  *
  * A call that fails has stored no key, or has an unknown outcome, and its retry needs the same
  * number in both cases. So only a success takes one.
+ *
+ * The calls of parallel threads take turns. Otherwise one that fails could leave a free number below
+ * a stored one, and the next attempt would run the stored call again under that number.
  */
 
-/** Chooses the keys for the calls of one route in one attempt. Not thread-safe. */
+/** Chooses the keys for the calls of one route in one attempt. Thread-safe. */
 public final class CallSlots {
 
     /**
      * Keeps an attempt whose calls all differ from a number of requests that grows with their
-     * square.
+     * square. Parallel calls come in any order, so they have to try all.
      */
     private static final int FOREIGN_TRIES_MAX = 100;
 
@@ -34,10 +39,17 @@ public final class CallSlots {
     private static final int TRIES_MAX = 10_000;
 
     private final IntFunction<String> keys;
+    private final Thread handler;
+    private final ReentrantLock turn = new ReentrantLock(true);
+    private volatile boolean hasForeignCall;
+
+    // Guarded by turn.
+    private boolean isParallel;
     private final BitSet taken = new BitSet();
     private final BitSet foreign = new BitSet();
 
-    CallSlots(IntFunction<String> keys) {
+    CallSlots(IntFunction<String> keys, Thread handler) {
+        this.handler = handler;
         this.keys = keys;
     }
 
@@ -48,9 +60,25 @@ public final class CallSlots {
      * @param isReused tells the refusal of a key that is stored with other arguments
      */
     public <T> T call(Function<String, T> send, Predicate<Fault> isReused) {
+        try {
+            turn.lockInterruptibly();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new Cancelled("interrupted before the call was sent", interrupted);
+        }
+        try {
+            isParallel |= !Thread.currentThread().equals(handler);
+            return callInTurn(send, isReused);
+        } finally {
+            hasForeignCall = !foreign.isEmpty();
+            turn.unlock();
+        }
+    }
+
+    private <T> T callInTurn(Function<String, T> send, Predicate<Fault> isReused) {
         int tries = 0;
         for (int slot = taken.nextClearBit(0); ; slot = taken.nextClearBit(slot + 1)) {
-            if (tries >= FOREIGN_TRIES_MAX && foreign.get(slot)) {
+            if (tries >= FOREIGN_TRIES_MAX && !isParallel && foreign.get(slot)) {
                 continue;
             }
             try {
@@ -69,6 +97,6 @@ public final class CallSlots {
 
     /** Whether a key is stored for a call that this attempt has not made. */
     boolean hasForeignCall() {
-        return !foreign.isEmpty();
+        return hasForeignCall;
     }
 }

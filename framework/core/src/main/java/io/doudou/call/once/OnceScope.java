@@ -3,6 +3,7 @@ package io.doudou.call.once;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.call.Caller;
+import io.doudou.work.Work;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -16,16 +17,17 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 
 /**
  * One attempt of a call or an event that takes effect once. It gives the calls and events of its
- * thread the keys that they had in earlier attempts, on any node. Nodes of different releases must
- * derive the same keys. Confined to one thread.
+ * threads the keys that they had in earlier attempts, on any node. Nodes of different releases must
+ * derive the same keys. Thread-safe.
  */
 public final class OnceScope {
 
-    private static final ScopedValue<Optional<OnceScope>> CURRENT = ScopedValue.newInstance();
+    private static final Work.Key<OnceScope> CURRENT = new Work.Key<>();
 
     private final Thread thread = Thread.currentThread();
     private final String name;
@@ -63,21 +65,18 @@ public final class OnceScope {
         this.warnings = warnings;
     }
 
-    /** A forked thread has none, because the order of its calls may differ between attempts. */
     public static Optional<OnceScope> current() {
-        return CURRENT.isBound()
-                ? CURRENT.get().filter(it -> it.thread.equals(Thread.currentThread()))
-                : Optional.empty();
+        return Optional.ofNullable(CURRENT.get());
     }
 
     /** Runs the attempt. */
     public <T> T call(Callable<T> work) throws Exception {
-        return ScopedValue.where(CURRENT, Optional.of(this)).call(work::call);
+        return CURRENT.call(this, work::call);
     }
 
     /** Runs work that is rolled back with the attempt, and so needs no derived keys. */
     public static <T> T outside(Supplier<T> work) {
-        return ScopedValue.where(CURRENT, Optional.empty()).call(work::get);
+        return CURRENT.call(null, work::get);
     }
 
     /** The id for the program's own use. No key can be computed from it. */
@@ -86,7 +85,7 @@ public final class OnceScope {
     }
 
     /** The keys for the calls of one route; empty if they are random. */
-    public Optional<CallSlots> slots(String route) {
+    public synchronized Optional<CallSlots> slots(String route) {
         if (!derivesKeys) {
             warnings.accept(
                     "%s calls %s with a new key in each attempt, so that may take effect twice: pass a key of your own (the same in each attempt from doudou.defaults 0.5.0 on)"
@@ -100,18 +99,9 @@ public final class OnceScope {
                         route,
                         Caller.current().isKnown() ? Caller.current().name() : "",
                         tenant.get());
-        return Optional.of(
-                calls.computeIfAbsent(
-                        series,
-                        _ ->
-                                new CallSlots(
-                                        slot ->
-                                                derive(
-                                                                "call "
-                                                                        + slot
-                                                                        + " "
-                                                                        + String.join("\n", series))
-                                                        .toString())));
+        IntFunction<String> keys =
+                slot -> derive("call " + slot + " " + String.join("\n", series)).toString();
+        return Optional.of(calls.computeIfAbsent(series, _ -> new CallSlots(keys, thread)));
     }
 
     /** Reports a call that another attempt would run again. */
@@ -125,7 +115,7 @@ public final class OnceScope {
      * The id of an event that does not wait for the commit. Equal events are told apart by their
      * number.
      */
-    public UUID eventId(byte[] body) {
+    public synchronized UUID eventId(byte[] body) {
         warnings.accept(
                 name
                         + " takes effect once, but publishes without the outbox of its database, so"
@@ -139,7 +129,7 @@ public final class OnceScope {
     }
 
     /** The routes at which an earlier attempt has made a call that this one has not repeated. */
-    public List<String> divergedRoutes() {
+    public synchronized List<String> divergedRoutes() {
         return calls.entrySet().stream()
                 .filter(it -> it.getValue().hasForeignCall())
                 .map(it -> it.getKey().getFirst())

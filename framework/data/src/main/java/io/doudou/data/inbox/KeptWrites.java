@@ -4,6 +4,11 @@ import io.doudou.data.Database;
 import io.doudou.data.Housekeeping;
 import io.doudou.data.OutcomeUnknown;
 import io.doudou.data.engine.Interrupts;
+import io.doudou.work.ConfinedPart;
+import io.doudou.work.Handover;
+import io.doudou.work.Work;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -13,9 +18,9 @@ import java.util.concurrent.Callable;
  * The writes of one attempt that are done again if its transaction does not commit them. Not
  * thread-safe.
  */
-final class KeptWrites {
+final class KeptWrites implements ConfinedPart {
 
-    private static final ScopedValue<KeptWrites> CURRENT = ScopedValue.newInstance();
+    private static final Work.Key<KeptWrites> CURRENT = new Work.Key<>();
 
     private final Database database;
     private final List<Runnable> uncommitted = new ArrayList<>();
@@ -27,8 +32,8 @@ final class KeptWrites {
     /** Runs a write; outside of an attempt, nothing else happens. */
     static void keep(Runnable write) {
         write.run();
-        if (CURRENT.isBound()) {
-            var kept = CURRENT.get();
+        var kept = CURRENT.get();
+        if (kept != null) {
             kept.uncommitted.add(write);
             kept.database.afterCommit(() -> kept.uncommitted.remove(write));
         }
@@ -37,7 +42,12 @@ final class KeptWrites {
     /** Runs an attempt, and forgets the writes of the one before. */
     <T> T during(Callable<T> work) throws Exception {
         uncommitted.clear();
-        return ScopedValue.where(CURRENT, this).call(work::call);
+        return CURRENT.call(this, work::call);
+    }
+
+    @Override
+    public @Nullable ConfinedPart handOver(Handover way) {
+        return way == Handover.AWAITED ? this : null;
     }
 
     /** Runs a transaction, and then the writes that it has not committed. */

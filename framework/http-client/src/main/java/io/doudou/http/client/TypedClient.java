@@ -23,6 +23,7 @@ import io.doudou.service.Reply;
 import io.doudou.stream.Source;
 import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
+import io.doudou.work.Cancellation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -325,6 +326,9 @@ public final class TypedClient implements ServiceClient {
     }
 
     private NodeResponse send(Call call, Outgoing request, NodeResponse.Shape shape) {
+        if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
+            Cancellation.noteWrite();
+        }
         return CallKey.send(
                 metadata.service(), request, call, () -> sendWithKey(call, request, shape));
     }

@@ -100,6 +100,11 @@ public class Dispatcher {
                 filters.gate(route));
     }
 
+    /** The handler of a route within its filters, for a protocol that calls other routes in it. */
+    public Handler envelope(Route route) {
+        return filters.aroundEnvelope(route);
+    }
+
     /**
      * Like {@link #endpointFor}, for a handler that passes requests on to another server.
      *
@@ -372,6 +377,10 @@ public class Dispatcher {
         } catch (Fault broken) {
             return path;
         }
+    }
+
+    public MethodCompletion completion() {
+        return filters.completion();
     }
 
     /** Whether callers have a way to log in. */

@@ -45,6 +45,7 @@ public final class Filters {
     private final FaultResponses faults;
     private final ItemRoute items;
     private final boolean keepsRoutes;
+    private final MethodCompletion completion;
 
     /**
      * @param builtIn around everything, refusals too
@@ -60,7 +61,9 @@ public final class Filters {
             Decompression decompression,
             FaultResponses faults,
             int itemBytesMax,
-            boolean keepsRoutes) {
+            boolean keepsRoutes,
+            MethodCompletion completion) {
+        this.completion = completion;
         this.around = around;
         this.builtIn = List.copyOf(builtIn);
         this.root = root;
@@ -73,17 +76,19 @@ public final class Filters {
 
     /** The handler of a route, within all filters. */
     Handler around(Route route) {
-        return around(
-                route,
-                builtIn,
-                around.innerOf(route).stream()
-                        .map(
-                                it ->
-                                        keepsRoutes
-                                                ? CheckedFilter.of(it, route)
-                                                : CheckedFilter.lenient(it, route))
-                        .toList(),
-                holdingArguments(route, innermost(route)));
+        var method = withinOwn(route);
+        Handler refusal = request -> faults(route).shed(instance(request), request);
+        return completion.aroundChain(
+                route, around(route, builtIn, completion.aroundMethod(route, method, refusal)));
+    }
+
+    /** The same for a handler that calls other routes, each of which decides about cancellation. */
+    Handler aroundEnvelope(Route route) {
+        return around(route, builtIn, withinOwn(route));
+    }
+
+    MethodCompletion completion() {
+        return completion;
     }
 
     /** The same without ranges and compression, which are up to the server that responds. */
@@ -103,20 +108,34 @@ public final class Filters {
                                                 ? scope.within(timeoutNanos.getAsLong())
                                                 : each)
                         .toList(),
-                inner,
-                innermost(route));
+                withinOwn(route, inner, innermost(route)));
     }
 
-    private Handler around(
-            Route route, List<Filter> standard, List<Filter> inner, Handler innermost) {
+    private Handler withinOwn(Route route) {
+        var inner =
+                around.innerOf(route).stream()
+                        .map(
+                                it ->
+                                        keepsRoutes
+                                                ? CheckedFilter.of(it, route)
+                                                : CheckedFilter.lenient(it, route))
+                        .toList();
+        return withinOwn(route, inner, holdingArguments(route, innermost(route)));
+    }
+
+    /** Adds the filters of the program. */
+    private Handler withinOwn(Route route, List<Filter> inner, Handler innermost) {
+        var checked = inner.isEmpty() ? innermost : CallerTenants.behindFilters(route, innermost);
+        var inside = decompressed(route, BinaryBodies.around(route, around(inner, checked)));
+        return route.isOnce() ? ArrivedKey.around(inside) : inside;
+    }
+
+    private Handler around(Route route, List<Filter> standard, Handler inside) {
         var outer = new ArrayList<Filter>();
         for (var filter : around.outer()) {
             outer.add(filter.apply(route));
         }
-        var checked = inner.isEmpty() ? innermost : CallerTenants.behindFilters(route, innermost);
-        var inside = decompressed(route, BinaryBodies.around(route, around(inner, checked)));
-        var keyed = route.isOnce() ? ArrivedKey.around(inside) : inside;
-        var handler = around(List.of(shedding(route), admission(route)), keyed);
+        var handler = around(List.of(shedding(route), admission(route)), inside);
         return around(outer, around(standard, catchingFailures(route, handler, this::instance)));
     }
 

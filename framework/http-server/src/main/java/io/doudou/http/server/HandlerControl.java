@@ -7,6 +7,7 @@ import io.doudou.http.loop.HandlerEnd;
 import io.doudou.http.loop.RunningHandler;
 import io.doudou.http.overload.QueuedRequest;
 import io.doudou.http.overload.Ticket;
+import io.doudou.work.Cancellation;
 
 import org.jspecify.annotations.Nullable;
 
@@ -15,9 +16,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 
 /**
- * The event loop's side of the thread that runs a {@link HandlerTask}: starts it, interrupts it,
- * and reports its end and its response to the exchange. Confined to the loop, except for {@link
- * #handOver} and {@link #shouldWakeLoop}.
+ * The event loop's side of the thread that runs a {@link HandlerTask}: starts it, cancels it, and
+ * reports its end and its response to the exchange. Confined to the loop, except for {@link
+ * #handOver}, {@link #cancellation} and {@link #shouldWakeLoop}.
  *
  * <p>The thread normally wakes the loop when it ends. After a {@link DirectResponse} it does not,
  * and the loop calls {@link #finish} when it next has to do with the connection.
@@ -25,6 +26,7 @@ import java.util.function.Consumer;
 final class HandlerControl implements HandlerEnd {
 
     private final ServerExchange exchange;
+    private final Cancellation cancellation = new Cancellation();
 
     // Null before the start and after the end.
     private @Nullable Thread thread;
@@ -108,8 +110,14 @@ final class HandlerControl implements HandlerEnd {
         running = handler;
     }
 
-    /** Interrupts the thread, whose work is wasted; false if it has not started or has ended. */
-    boolean interrupt() {
+    Cancellation cancellation() {
+        return cancellation;
+    }
+
+    /**
+     * Tells the handler that its response is not wanted; false if it has not started or has ended.
+     */
+    boolean abandon() {
         if (thread != null && ticket != null) {
             ticket.abandon();
         }
@@ -119,7 +127,7 @@ final class HandlerControl implements HandlerEnd {
         if (thread == null) {
             return false;
         }
-        thread.interrupt();
+        cancellation.callerLeft();
         return true;
     }
 

@@ -58,7 +58,8 @@ record HandlerTask(
         if (HAS_DATABASES) {
             new ResponseProgress().bind();
         }
-        var response = response();
+        var response =
+                control.cancellation().<@Nullable Response, RuntimeException>call(this::response);
         if (response != null) {
             control.handOver(response);
         }

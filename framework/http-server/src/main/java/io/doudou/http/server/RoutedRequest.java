@@ -172,9 +172,14 @@ final class RoutedRequest {
         return deadline.nanos(headers);
     }
 
+    /** Whether the caller gives up before the time limit of the route or server. */
+    boolean hasCallerDeadline() {
+        return timeoutNanos() < deadline.nanosMax();
+    }
+
     /** The fault when {@link #timeoutNanos} has passed, which names the setting if one applied. */
     Fault timedOut(boolean isBodyEnded) {
-        if (timeoutNanos() < deadline.nanosMax()) {
+        if (hasCallerDeadline()) {
             return ExchangeFaults.callerTimeout();
         }
         if (!isBodyEnded && endpoint().intake() == Endpoint.Intake.STREAMED) {

@@ -3,6 +3,7 @@ package io.doudou.http.server;
 import io.doudou.fault.Fault;
 import io.doudou.http.Body;
 import io.doudou.http.Response;
+import io.doudou.http.dispatch.AbandonedMethods;
 import io.doudou.http.dispatch.Endpoint;
 import io.doudou.http.dispatch.ProtocolRequest;
 import io.doudou.http.inbound.NearDeadlines;
@@ -40,7 +41,7 @@ final class ServerExchange implements NearDeadlines.Watched {
      * any        to DONE        the client is gone, or the server has a defect
      * </pre>
      *
-     * An interrupted handler may end long after its exchange, or never. Its response is dropped.
+     * A handler may end long after its exchange, or never. Its response is dropped.
      */
     private enum State {
         /** The body arrives, and the handler has not started. */
@@ -389,7 +390,7 @@ final class ServerExchange implements NearDeadlines.Watched {
         } else if (body.isOpenEnded()) {
             endIfIdle(nowNanos);
         } else if (timeouts.pollDeadline(nowNanos)) {
-            endEarly(request.timedOut(body.isEnded()));
+            timeOut();
         } else if (body.isStreamed() && acceptsBody() && timeouts.isUploadStalled(nowNanos)) {
             body.fail(ExchangeFaults.bodyTimeout());
         }
@@ -399,6 +400,13 @@ final class ServerExchange implements NearDeadlines.Watched {
                 && !acceptsBody()
                 && timeouts.pollProbe(nowNanos)) {
             connection.probe();
+        }
+    }
+
+    private void timeOut() {
+        endEarly(request.timedOut(body.isEnded()));
+        if (!request.hasCallerDeadline()) {
+            handler.cancellation().stop(AbandonedMethods.TIME_LIMIT);
         }
     }
 
@@ -426,6 +434,9 @@ final class ServerExchange implements NearDeadlines.Watched {
                 request.end().clientGone();
             }
             stop(ExchangeFaults.clientGone());
+            if (isCancelled) {
+                handler.cancellation().stop(AbandonedMethods.SHUTDOWN);
+            }
         }
     }
 
@@ -454,15 +465,17 @@ final class ServerExchange implements NearDeadlines.Watched {
         }
     }
 
-    /** Ends the exchange without a response, and makes the handler fail wherever it waits. */
+    /** Ends the exchange without a response, and cancels the handler unless it runs to its end. */
     private void stop(Fault reason) {
         state = State.DONE;
         handler.finishIfSentDirectly();
-        body.fail(reason);
+        if (!body.isEnded() || !handler.cancellation().isProtected()) {
+            body.fail(reason);
+        }
         if (streamed != null) {
             streamed.stopSender();
         }
-        if (!handler.interrupt()) {
+        if (!handler.abandon()) {
             body.release();
         } else if (!isAbandoned) {
             isAbandoned = true;

@@ -8,6 +8,7 @@ import io.doudou.http.dispatch.Dispatcher;
 import io.doudou.http.dispatch.FaultResponses;
 import io.doudou.http.dispatch.FilterSettings;
 import io.doudou.http.dispatch.Filters;
+import io.doudou.http.dispatch.MethodCompletion;
 import io.doudou.http.dispatch.UpstreamRefusals;
 import io.doudou.http.filter.AccessLog;
 import io.doudou.http.filter.Compression;
@@ -99,7 +100,11 @@ public record ServerParts(
                         decompression,
                         faults,
                         itemBytesMax,
-                        StricterRule.FILTERS_KEEP_ROUTE.binds(settings));
+                        StricterRule.FILTERS_KEEP_ROUTE.binds(settings),
+                        new MethodCompletion(
+                                StricterRule.HANDLERS_RUN_TO_END.binds(settings),
+                                limits.requestNanos(),
+                                ticker));
         var scheme = settings.get(HttpOptions.TLS_CERTIFICATE).isEmpty() ? "http" : "https";
         return new ServerParts(
                 new Dispatcher(routes, filters, threads, root, scheme),

@@ -1,0 +1,90 @@
+package io.doudou.call;
+
+import io.doudou.work.Cancellation;
+import io.doudou.work.Handover;
+import io.doudou.work.Work;
+
+import java.lang.System.Logger.Level;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * Gives each task of an executor the context of the code that wants it done. Thread-safe.
+ *
+ * <p>That is the submitting thread, except for a later stage of a future: the thread that completes
+ * the future submits it, and may work for another user. Only the creation of the executor tells who
+ * has added the stage, and only as long as no other context uses the executor.
+ */
+final class ContextExecutor implements Executor {
+
+    private static final String UNKNOWN_OWNER =
+            "this executor is shared with other work, so it cannot tell whose stage of a future it"
+                    + " runs: create it where you add the stage, as in thenApplyAsync(f,"
+                    + " Parallel.executor()) or thenApplyAsync(f, Parallel.on(pool))";
+
+    private final Executor threads;
+    private final Work ofCreator = Work.handOverCurrent(Handover.TASK);
+    private volatile boolean isShared;
+    private volatile boolean hasWarned;
+
+    ContextExecutor(Executor threads) {
+        this.threads = threads;
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        if (task instanceof Task) {
+            threads.execute(task);
+        } else {
+            threads.execute(new Task(task, isLaterStage(task) ? ofStage() : ofSubmitter()));
+        }
+    }
+
+    /** The tasks of {@code supplyAsync} and {@code runAsync} have no class between these two. */
+    private static boolean isLaterStage(Runnable task) {
+        return task instanceof CompletableFuture.AsynchronousCompletionTask
+                && task.getClass().getSuperclass() != ForkJoinTask.class;
+    }
+
+    private Work ofStage() {
+        if (!isShared && (!ofCreator.isEmpty() || Work.current().isEmpty())) {
+            return ofCreator;
+        }
+        // The exception goes into a future, which the program may never read.
+        if (!hasWarned) {
+            hasWarned = true;
+            System.getLogger(Parallel.class.getName()).log(Level.WARNING, UNKNOWN_OWNER);
+        }
+        throw new RejectedExecutionException(UNKNOWN_OWNER);
+    }
+
+    private Work ofSubmitter() {
+        var work = Work.handOverCurrent(Handover.TASK);
+        if (work.isEmpty()) {
+            // Such as the timer of CompletableFuture.delayedExecutor.
+            return isShared ? work : ofCreator;
+        }
+        if (!work.hasSameParts(ofCreator)) {
+            isShared = true;
+        }
+        return work;
+    }
+
+    private record Task(Runnable code, Work work) implements Runnable {
+        @Override
+        public void run() {
+            var cancellation = Cancellation.of(work);
+            work.call(
+                    () -> {
+                        if (cancellation == null) {
+                            code.run();
+                        } else {
+                            cancellation.runTask(code);
+                        }
+                        return this;
+                    });
+        }
+    }
+}
