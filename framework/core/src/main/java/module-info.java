@@ -26,6 +26,7 @@ module io.doudou.core {
     exports io.doudou.work to
             io.doudou.app,
             io.doudou.data,
+            io.doudou.http.api,
             io.doudou.http.client,
             io.doudou.http.server,
             io.doudou.security;

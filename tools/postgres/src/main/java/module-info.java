@@ -5,6 +5,8 @@ module io.doudou.postgres {
     requires org.jspecify;
     requires org.tukaani.xz;
 
+    uses java.sql.Driver;
+
     provides io.doudou.system.TestDatabases with
             io.doudou.postgres.PostgresOfTests;
 }

@@ -1,5 +1,6 @@
 package market;
 
+import io.doudou.data.Global;
 import io.doudou.data.TenantId;
 
 import jakarta.persistence.Id;
@@ -9,4 +10,5 @@ import org.jspecify.annotations.Nullable;
 
 /** The money that was taken for an order, or given back. */
 @Table
-public record Payment(@Id long orderId, @TenantId @Nullable String merchant, boolean isRefunded) {}
+public record Payment(
+        @Id @Global long orderId, @TenantId @Nullable String merchant, boolean isRefunded) {}

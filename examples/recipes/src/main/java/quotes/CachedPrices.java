@@ -3,18 +3,23 @@ package quotes;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 
+import io.doudou.call.Tenant;
 import io.doudou.figure.Metric;
 import io.doudou.health.Resource;
 import io.doudou.time.Ticker;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 // region: cache
 /** Remembers each price until it changes or is too old. */
 final class CachedPrices implements PriceService, PriceEvents, Resource {
 
-    private final LoadingCache<String, Long> cents;
+    /** Each tenant may have prices of its own. */
+    private record Key(Optional<Tenant> tenant, String product) {}
+
+    private final LoadingCache<Key, Long> cents;
 
     CachedPrices(PriceService prices, Duration age, Ticker clock) {
         cents =
@@ -23,17 +28,17 @@ final class CachedPrices implements PriceService, PriceEvents, Resource {
                         .expireAfterWrite(age)
                         .ticker(clock::nanos)
                         .recordStats()
-                        .build(prices::getCents);
+                        .build(key -> prices.getCents(key.product()));
     }
 
     @Override
     public long getCents(String product) {
-        return cents.get(product);
+        return cents.get(new Key(Tenant.find(), product));
     }
 
     @Override
     public void changed(Changed event) {
-        cents.invalidate(event.product());
+        cents.asMap().keySet().removeIf(key -> key.product().equals(event.product()));
     }
 
     @Override

@@ -94,12 +94,13 @@ class TenantOfRequestTest {
     }
 
     @Test
-    void aFilterChoosesNoOtherTenantForACallerThatHasOne() throws Exception {
+    void aFilterChoosesOnlyTheCallersTenantUnlessItsRoleMayNameAny() throws Exception {
         Filter byHost = (request, next) -> Tenant.of("teahouse").call(() -> next.handle(request));
         app = nodes.start(UnaryOperator.identity(), 0, node -> node.filter(byHost));
 
         assertThat(get(ada)).contains("Sencha");
-        assertThat(get(Caller.named("staff"))).contains("Sencha");
+        assertThat(get(Caller.named("nils"))).contains("tenant.denied");
+        assertThat(get(Caller.named("staff").withRoles("program"))).contains("Sencha");
         assertThat(get(Caller.named("eve").withTenant(Tenant.of("bakery"))))
                 .contains("tenant.denied");
     }

@@ -1,5 +1,7 @@
 package databench;
 
+import io.doudou.data.Shared;
+
 import jakarta.persistence.Column;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
@@ -12,6 +14,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 
 /** The stored row: seven columns of common types. */
+@Shared
 @Table(name = "item")
 public record Item(
         @Id @GeneratedValue long id,

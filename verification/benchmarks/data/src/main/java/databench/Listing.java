@@ -1,5 +1,6 @@
 package databench;
 
+import io.doudou.data.Global;
 import io.doudou.data.TenantId;
 
 import jakarta.persistence.Id;
@@ -10,4 +11,8 @@ import java.math.BigDecimal;
 /** A row that belongs to a tenant. */
 @Table
 public record Listing(
-        @Id long id, @TenantId String merchant, String title, BigDecimal price, int stock) {}
+        @Id @Global long id,
+        @TenantId String merchant,
+        String title,
+        BigDecimal price,
+        int stock) {}

@@ -1,5 +1,7 @@
 package databench;
 
+import io.doudou.data.Shared;
+
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
 import jakarta.persistence.OneToMany;
@@ -10,6 +12,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The record with children that is measured. */
+@Shared
 @Table(name = "t_order")
 public record Order(
         @Id @GeneratedValue long id,

@@ -1,5 +1,6 @@
 package databench;
 
+import io.doudou.data.Shared;
 import io.doudou.service.ValueType;
 
 import jakarta.persistence.Column;
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 
 /** The rows of {@link Item}, with a value type as their key. */
+@Shared
 @Table(name = "item")
 public record WrappedItem(
         @Id @GeneratedValue ItemId id,

@@ -1,6 +1,7 @@
 package io.doudou.app;
 
 import io.doudou.api.Api;
+import io.doudou.call.Attribution;
 import io.doudou.http.client.Discovery;
 import io.doudou.option.Option;
 import io.doudou.registry.canary.Canary;
@@ -133,6 +134,18 @@ public final class ApplicationOptions {
                             "a version with a share, a header or both, as in 2.0 10% X-Canary:yes")
                     .live();
 
+    /**
+     * The tenant of the events and tasks that have none, such as those from before the program had
+     * tenants. Remove it when these and their dead letters are handled. Empty: they run without
+     * one.
+     */
+    public static final Option<String> EVENTS_TENANT =
+            Option.text("GDD_EVENTS_TENANT", "")
+                    .notSecret()
+                    .where(
+                            text -> text.isEmpty() || Attribution.tenantIn(text).isPresent(),
+                            "the id of a tenant");
+
     /** All of these options, for the configuration page and unknown-name warnings. */
     public static final List<Option<?>> ALL =
             List.of(
@@ -153,7 +166,8 @@ public final class ApplicationOptions {
                     PROTOCOLS,
                     WARM_UP,
                     LIVE_SETTINGS,
-                    CANARY);
+                    CANARY,
+                    EVENTS_TENANT);
 
     private ApplicationOptions() {}
 

@@ -5,6 +5,7 @@ import io.doudou.app.feature.ServerPlan;
 import io.doudou.call.Caller;
 import io.doudou.figure.Metric;
 import io.doudou.health.Check;
+import io.doudou.health.warm.StartCheck;
 import io.doudou.health.warm.Warmable;
 import io.doudou.process.Resources;
 import io.doudou.process.StopTasks;
@@ -65,6 +66,19 @@ final class ProgramResources implements Feature {
 
     void beforeStop(Runnable action) {
         stopTasks.add(() -> Caller.PROGRAM.run(action));
+    }
+
+    @Override
+    public void start(ServerPlan plan) {
+        try {
+            for (var check : checks) {
+                if (check.inspection() instanceof StartCheck part) {
+                    part.checkStart();
+                }
+            }
+        } catch (InterruptedException stopped) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override

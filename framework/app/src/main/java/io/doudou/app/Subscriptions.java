@@ -8,6 +8,7 @@ import io.doudou.broker.Listeners;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.Subscription;
 import io.doudou.broker.SubscriptionPlan;
+import io.doudou.call.Attribution;
 import io.doudou.figure.Metric;
 import io.doudou.health.warm.Training;
 import io.doudou.http.Surface.Subscribed;
@@ -121,7 +122,7 @@ final class Subscriptions implements Feature {
     private void subscribe(Listeners.Listener listener) {
         var broker = tracedBroker.get();
         var queue = listener.terms().queue();
-        var receiver = wrapped(listener.receiver());
+        var receiver = withTenant(wrapped(listener.receiver()));
         var subscription = broker.subscribe(listener.topic(), receiver, listener.terms());
         var subscribed =
                 new Subscribed(subscription, queue, queue.isEmpty() && broker.keepsMessages());
@@ -191,6 +192,26 @@ final class Subscriptions implements Feature {
     private static String noPosition(Subscribed subscribed) {
         return "the subscription of %s has no position at the broker yet"
                 .formatted(subscribed.subscription().topic());
+    }
+
+    /** An event of {@link Tenant#ALL} has the header too, and belongs to no single tenant. */
+    private Receiver withTenant(Receiver receiver) {
+        var fallback = Attribution.tenantIn(settings.get(ApplicationOptions.EVENTS_TENANT));
+        if (fallback.isEmpty()) {
+            return receiver;
+        }
+        return delivery -> {
+            if (delivery.message().header(Attribution.TENANT_HEADER).isPresent()) {
+                receiver.receive(delivery);
+            } else {
+                fallback.get()
+                        .call(
+                                () -> {
+                                    receiver.receive(delivery);
+                                    return true;
+                                });
+            }
+        };
     }
 
     private Receiver wrapped(Receiver receiver) {

@@ -12,10 +12,12 @@ import io.doudou.broker.Message;
 import io.doudou.broker.Publisher;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.call.CallScope;
+import io.doudou.call.Tenant;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -32,6 +34,25 @@ class SubscriptionsTest {
         application.subscribe(Listeners.none().json("orders", TEXT, events::add)).start();
         Publisher.json(application.broker(), "orders", TEXT).publish("\u00fc 7");
         assertThat(events.take()).isEqualTo("\u00fc 7");
+    }
+
+    @Test
+    void aSettingGivesATenantOnlyToTheEventsFromBeforeTenants() throws Exception {
+        try (var adopter = Local.application(Map.of("GDD_EVENTS_TENANT", "first"))) {
+            adopter.subscribe(
+                            "bills",
+                            _ -> events.add(Tenant.find().map(Tenant::id).orElse("none")),
+                            SubscriptionOptions.defaults())
+                    .start();
+            Runnable publish = () -> adopter.broker().publish("bills", Message.of("bill"));
+
+            publish.run();
+            Tenant.of("second").run(publish);
+            Tenant.ALL.run(publish);
+
+            assertThat(List.of(events.take(), events.take(), events.take()))
+                    .containsExactly("first", "second", "none");
+        }
     }
 
     @Test

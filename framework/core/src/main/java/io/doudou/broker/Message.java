@@ -4,6 +4,7 @@ import io.doudou.api.Api;
 import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 import io.doudou.call.RecordedStep;
+import io.doudou.call.Tenant;
 import io.doudou.work.Cancellation;
 import io.doudou.work.Work;
 
@@ -14,6 +15,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -286,6 +288,11 @@ public final class Message {
         if (isNew) {
             // A received event that is published again has the headers of its first publisher.
             sent.putAll(attribution);
+            if (Objects.equals(Tenant.ALL, Attribution.of(scope).tenant())) {
+                // No receiver takes it for a tenant, but it tells the event from those before
+                // tenants.
+                sent.putIfAbsent(Attribution.TENANT_HEADER, Tenant.ALL.id());
+            }
             EventId.write(sent, body);
         }
         return new Message(sent, body, source.sent());

@@ -175,7 +175,30 @@ public final class Comparison {
         if (!match.before.get(Attribute.PROCEDURE).isEmpty()) {
             compare(match, Attribute.PROCEDURE);
         }
-        MUST_STAY.forEach(attribute -> compare(match, attribute));
+        if (match.before.kind() == Block.Kind.ROW) {
+            compareTenants(match);
+        } else {
+            MUST_STAY.forEach(attribute -> compare(match, attribute));
+        }
+    }
+
+    /** Files from before 0.6.0 do not say whether a table has tenants. */
+    private void compareTenants(Match match) {
+        var old = match.before.get(Attribute.ENCODING);
+        var now = match.after.get(Attribute.ENCODING);
+        if (!old.isEmpty()
+                && !old.equals(now)
+                && (old.startsWith("tenant:") || now.startsWith("tenant:"))) {
+            add(
+                    new Break(
+                            match.oldSection.nameOf(match.before),
+                            "changed its @TenantId, so one of the versions shows the rows of other"
+                                    + " tenants",
+                            "Keep it, or stop all nodes of the other version first",
+                            Direction.BOTH,
+                            match.uses(),
+                            match.location("")));
+        }
     }
 
     private void compare(Match match, Attribute attribute) {

@@ -218,7 +218,12 @@ public enum StricterRule {
     TRANSACTIONS_ACROSS_THREADS(
             "0.6.0",
             "at run time: a write of another thread that has the call scope of an open transaction;"
-                    + " Uninterruptible joins the transaction");
+                    + " Uninterruptible joins the transaction"),
+    CLOSED_TENANTS(
+            "0.6.0",
+            "with tenants: a table without @TenantId or @Shared, a natural key without the tenant,"
+                + " a database user that bypasses row security, and SQL that nothing limits to the"
+                + " tenant; unique and foreign keys include the tenant");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

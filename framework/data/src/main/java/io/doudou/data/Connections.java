@@ -53,7 +53,7 @@ final class Connections implements AutoCloseable {
     private volatile @Nullable StatementListener listener;
 
     private volatile @Nullable DatabaseSpans spans;
-    private volatile boolean hasTenantTables;
+    private final TenantTables tenants;
 
     /** The thread whose statements are neither logged nor traced. */
     private volatile @Nullable Thread unobserved;
@@ -68,6 +68,7 @@ final class Connections implements AutoCloseable {
         this.taken = taken;
         this.address = address;
         this.dialect = Dialect.ofUrl(address.url());
+        this.tenants = new TenantTables(dialect, settings);
         this.serialTurns = new SerialTurns(dialect, timeout);
         this.commitTurns = new CommitTurns(address.url());
         this.driver = new DriverSource(address, current, taken);
@@ -152,21 +153,20 @@ final class Connections implements AutoCloseable {
             return borrowed;
         }
         try {
-            return TenantConnection.of(borrowed, hasTenantTables && isBehindPooler());
+            return TenantConnection.of(borrowed, !tenants.isEmpty() && isBehindPooler());
         } catch (SQLException failure) {
             discard(borrowed);
             throw failed(failure);
         }
     }
 
-    /** Called when a table with tenants gets a DAO. */
-    void expectTenants() {
-        hasTenantTables = true;
+    TenantTables tenants() {
+        return tenants;
     }
 
     /** Whether the current work may use a table with tenants. */
     boolean hasTenants() {
-        return hasTenantTables || Tenant.find().isPresent();
+        return !tenants.isEmpty() || Tenant.find().isPresent();
     }
 
     /** As {@link #connect()}, with a check before each statement. */

@@ -81,7 +81,8 @@ public abstract class Dao<R, K> {
         this.losses = new LossyCalls<>(statements, sql, this);
         this.tree = children().isEmpty() ? null : new TreeRows<>(database, sql, this);
         if (sql.tenant() != null) {
-            statements.connections().expectTenants();
+            statements.connections().tenants().add(table);
+            statements.tablesWithTenants().putIfAbsent(table, this::table);
         }
         if (!(this instanceof NodeDao)) {
             statements.samples().putIfAbsent(table, this::queryNothing);

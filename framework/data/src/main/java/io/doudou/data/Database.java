@@ -308,6 +308,24 @@ public final class Database implements Resource {
         }
     }
 
+    /**
+     * Runs work whose SQL limits itself to the tenant. Elsewhere, plain SQL and other libraries are
+     * refused on a table with a {@link TenantId} that no row security guards. DAOs, generated
+     * tables and row security still see only the current tenant.
+     */
+    public <T extends @Nullable Object, X extends Throwable> T unchecked(Work<T, X> work) throws X {
+        return connections.tenants().<T, X>unchecked(work::call);
+    }
+
+    /** As {@link #unchecked(Work)}, for work without a result. */
+    public <X extends Throwable> void unchecked(Action<X> action) throws X {
+        this.<Boolean, X>unchecked(
+                () -> {
+                    action.run();
+                    return true;
+                });
+    }
+
     /** Records a tracing span for each statement from now on. */
     @Override
     public void recordSpans(SpanRecorder recorder) {

@@ -2,16 +2,40 @@ package io.doudou.data;
 
 import io.doudou.health.Inspection;
 import io.doudou.health.Surroundings;
+import io.doudou.health.warm.StartCheck;
 import io.doudou.health.warm.Warmable;
 
 import org.jooq.DSLContext;
 
+import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.util.function.Supplier;
 
 /** What readiness asks of a database: a warm-up before it, and then a ping now and again. */
 record DatabaseInspection(Statements statements, Supplier<DSLContext> jooq)
-        implements Inspection, Warmable {
+        implements Inspection, Warmable, StartCheck {
+
+    @Override
+    public void checkStart() throws InterruptedException {
+        var connections = statements.connections();
+        if (connections.tenants().isEmpty() || !SampleQueries.awaitConnection(connections)) {
+            return;
+        }
+        try {
+            connections.tenants().requireRowSecurity(statements::direct);
+            for (var table : statements.tablesWithTenants().values()) {
+                statements
+                        .direct(new StoredTenantKeys(table.get(), statements.dialect())::warnings)
+                        .forEach(statements.warnings()::warn);
+            }
+        } catch (DatabaseException failure) {
+            // The first use of a table checks its row security again.
+            Logs.DATABASE.log(
+                    Level.WARNING,
+                    "the tables with tenants are not checked: {0}",
+                    failure.getMessage());
+        }
+    }
 
     @Override
     public void look(Surroundings context) throws SQLException {

@@ -8,6 +8,7 @@ import io.doudou.data.engine.ServerEngine;
 import io.doudou.data.sql.Jdbc;
 import io.doudou.option.Settings;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -194,6 +195,12 @@ public final class Housekeeping {
     /** The settings that a database was opened with, which choose the project's defaults. */
     public static Settings settings(Database database) {
         return database.settings();
+    }
+
+    /** Notes that these tables have tenants, and that their policies may have changed. */
+    public static void noteTenants(Database database, List<String> tables) {
+        tables.forEach(database.connections().tenants()::add);
+        database.connections().tenants().noteSchemaChange();
     }
 
     private static void limit(Database database, int idleSeconds, Predicate<String> isWanted) {

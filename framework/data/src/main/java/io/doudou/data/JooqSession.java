@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import io.doudou.data.sql.Jdbc;
 import io.doudou.data.sql.PureQueries;
 
 import org.jooq.Configuration;
@@ -54,6 +55,15 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
         var configuration = configuration(transactions.connections().dialect());
         configuration.set(new JooqSession(transactions, null, isGuarded));
         configuration.set(new JooqTransactions(transactions));
+        var connections = transactions.connections();
+        configuration.setAppending(
+                new UncheckedParts(
+                        connections.tenants(),
+                        connections.dialect(),
+                        work -> inspect(transactions, work)));
+        configuration.setAppending(
+                ExecuteListener.onPrepareStart(
+                        context -> noteRendered(context, connections.tenants())));
         // Each connection has raised that length; jOOQ would need several statements in one for it.
         configuration.set(
                 new LazyQueries()
@@ -74,6 +84,30 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
         }
         // Any query may be the first to name a table with tenants.
         return configuration.setAppending(new TenantQueries(dialect));
+    }
+
+    private static TenantExposure inspect(Transactions transactions, Jdbc.Work<TenantExposure> work)
+            throws SQLException {
+        var session = transactions.current();
+        if (session != null) {
+            return work.on(session.directConnection());
+        }
+        var connection = transactions.connect();
+        try {
+            return work.on(connection);
+        } finally {
+            transactions.connections().release(connection);
+        }
+    }
+
+    /** The listeners have seen each part of this statement, so its text needs no check. */
+    private static void noteRendered(ExecuteContext context, TenantTables tenants) {
+        if (!tenants.isEmpty()) {
+            noteLoan(context);
+            if (context.data(LentConnection.class) instanceof LentConnection lent) {
+                lent.noteRenderedByJooq();
+            }
+        }
     }
 
     private static void noteLoan(ExecuteContext context) {
@@ -117,8 +151,11 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
     }
 
     /** A jOOQ context on one connection, which throws jOOQ's own exceptions. */
-    static DSLContext on(Connection connection, Dialect dialect) {
-        return DSL.using(configuration(dialect).set(connection));
+    static DSLContext on(Connection connection, Connections connections) {
+        var parts =
+                new UncheckedParts(
+                        connections.tenants(), connections.dialect(), work -> work.on(connection));
+        return DSL.using(configuration(connections.dialect()).set(connection).setAppending(parts));
     }
 
     /**

@@ -58,6 +58,7 @@ final class LentConnection implements InvocationHandler {
 
     private boolean closed;
     private boolean isNestedReadOnly;
+    private boolean isRenderedByJooq;
 
     LentConnection(Transactions transactions, Connection target, JdbcTransactions control) {
         this.transactions = transactions;
@@ -283,9 +284,16 @@ final class LentConnection implements InvocationHandler {
         return connections.dialect();
     }
 
+    void noteRenderedByJooq() {
+        isRenderedByJooq = true;
+    }
+
     /** Throws unless these statements may run now. */
     void beforeStatement(String sql) throws SQLException {
         requireOpen();
+        if (!isRenderedByJooq) {
+            connections.tenants().checkLent(sql, target);
+        }
         var session = session();
         if (!sql.regionMatches(true, 0, "select", 0, "select".length())
                 && ForeignTransaction.mayWrite(sql, dialect())) {

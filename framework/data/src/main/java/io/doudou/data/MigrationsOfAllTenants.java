@@ -63,7 +63,7 @@ final class MigrationsOfAllTenants implements InvocationHandler {
         return (isLocal
                         || Jdbc.exists(
                                 connection,
-                                "select 1 from pg_policy where polname = 'doudou_tenant'"))
+                                "select 1 from pg_policy where polname like 'doudou_tenant%'"))
                 && Jdbc.execute(
                         connection,
                         "set %s %s = '*'"

@@ -52,7 +52,9 @@ public final class MyBatisPlugin implements Interceptor {
                     target instanceof Executor executor
                             && executor.getTransaction() instanceof JdbcTransaction transaction
                             && transaction.getConnection().isWrapperFor(LentConnection.class);
-            return isShared ? Plugin.wrap(Plugin.wrap(target, new MyBatisTenants()), this) : target;
+            var guarded =
+                    target instanceof Executor ? Plugin.wrap(target, new MyBatisTenants()) : target;
+            return isShared ? Plugin.wrap(guarded, this) : guarded;
         } catch (SQLException failure) {
             throw new TransactionException(
                     "cannot begin a transaction: " + failure.getMessage(), failure);

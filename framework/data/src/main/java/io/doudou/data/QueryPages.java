@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.call.Tenant;
+
 import org.jooq.DSLContext;
 import org.jooq.Result;
 import org.jooq.Select;
@@ -34,7 +36,8 @@ record QueryPages(DSLContext jooq, PageLimit limit) {
             throw new IllegalArgumentException(
                     "the page sets the limit and the offset of its query: remove them");
         }
-        if (seeks(query)) {
+        // The query is only rendered, and one that is limited to a tenant cannot seek backwards.
+        if (Tenant.ALL.call(() -> seeks(query))) {
             throw new IllegalArgumentException(
                     "a page counts from the first row of its query: remove seek(...), or fetch the"
                             + " query with limit(...)");

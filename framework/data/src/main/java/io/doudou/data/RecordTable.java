@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -76,7 +77,16 @@ public abstract class RecordTable<R> extends TableImpl<Record> {
 
     /** Adds a foreign key. */
     protected final void declareReference(String column, String otherTable, String otherColumn) {
-        references.add(TableKeys.foreign(this, column, otherTable, otherColumn));
+        references.add(TableKeys.foreign(this, List.of(column), otherTable, List.of(otherColumn)));
+    }
+
+    /** Adds a foreign key that includes the tenant. */
+    protected final void declareReference(
+            String column, String otherTable, String otherColumn, String otherTenant) {
+        var own = Objects.requireNonNull(tenant).column().name();
+        references.add(
+                TableKeys.foreign(
+                        this, List.of(own, column), otherTable, List.of(otherTenant, otherColumn)));
     }
 
     @Override

@@ -127,7 +127,7 @@ record RowSearch<R>(
         var plain = plainStatements.of(where, order);
         int fetchSize = statements.dialect().fetchSize();
         if (plain == null) {
-            var query = query(JooqSession.on(connection, statements.dialect()), where, order);
+            var query = query(JooqSession.on(connection, statements.connections()), where, order);
             try {
                 var cursor = query.fetchSize(fetchSize).fetchLazy();
                 var resultSet = Objects.requireNonNull(cursor.resultSet());

@@ -39,7 +39,7 @@ record SampleQueries(Statements statements, DSLContext jooq) {
     }
 
     /** Borrowing would delay the start while the database is down. */
-    private static boolean awaitConnection(Connections connections) throws InterruptedException {
+    static boolean awaitConnection(Connections connections) throws InterruptedException {
         for (int i = 0; i < POLLS_MAX && !connections.isUnavailable(); i++) {
             if (connections.hasConnection()) {
                 return true;

@@ -1,6 +1,9 @@
 package io.doudou.data;
 
+import io.doudou.call.CallScope;
+import io.doudou.call.Tenant;
 import io.doudou.data.sql.DelayedWrites;
+import io.doudou.data.sql.TenantCaches;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,13 +35,13 @@ final class SharedDataSource implements DataSource, Lender, DelayedWrites {
     public Connection getConnection() throws SQLException {
         try {
             if (isIndependent) {
-                return transactions.connections().connect();
+                return independent();
             }
             transactions.libraries().spring().requireShared();
             var session = transactions.current();
             var borrower = transactions.libraries().borrower();
             return switch (borrower) {
-                case INDEPENDENT -> transactions.connections().connect();
+                case INDEPENDENT -> independent();
                 case SPRING_TRANSACTION -> session == null ? pooled(() -> {}) : suspending(session);
                 case PLAIN_MYBATIS, OTHER ->
                         session == null ? pooled(() -> {}) : joining(session, borrower);
@@ -46,6 +49,23 @@ final class SharedDataSource implements DataSource, Lender, DelayedWrites {
         } catch (DatabaseException failure) {
             throw new TranslatedFailure(failure);
         }
+    }
+
+    /** Tools such as Flyway run outside of requests, and have no tenant. */
+    private Connection independent() {
+        var connections = transactions.connections();
+        var tenants = connections.tenants();
+        if (tenants.isEmpty()
+                || (Tenant.find().isEmpty() && CallScope.current().requestId().isEmpty())) {
+            return connections.connect();
+        }
+        return connections.connect(
+                execution -> {
+                    if (execution.statement() != null) {
+                        tenants.checkLent(execution.sql(), execution.statement().getConnection());
+                    }
+                    return _ -> {};
+                });
     }
 
     private Connection pooled(Runnable afterClose) {
@@ -146,12 +166,12 @@ final class SharedDataSource implements DataSource, Lender, DelayedWrites {
         if (!isWrapperFor(type)) {
             throw new SQLException("the pool is not exposed, because it bypasses transactions");
         }
-        return type.cast(this);
+        return type.cast(type == TenantCaches.class ? transactions.connections().tenants() : this);
     }
 
     @Override
     public boolean isWrapperFor(Class<?> type) {
-        return type.isInstance(this);
+        return type == TenantCaches.class || type.isInstance(this);
     }
 
     @Override

@@ -27,7 +27,8 @@ final class Statements {
     private final boolean mapsByName;
     private final TableWarnings warnings = new TableWarnings();
     private final SqliteInspection inspection;
-    private final RowSecurityInspection rowSecurity = new RowSecurityInspection();
+    private final Map<String, Supplier<RecordTable<?>>> tablesWithTenants =
+            new ConcurrentHashMap<>();
     private final Map<String, String> owners = new ConcurrentHashMap<>();
     private final Map<String, Runnable> samples = new ConcurrentHashMap<>();
     private volatile @Nullable DSLContext jooqOfDaos;
@@ -103,7 +104,9 @@ final class Statements {
     /** Called before a DAO uses its table. */
     void beforeUse(TableSql table) {
         inspection.beforeUse(this, table);
-        rowSecurity.beforeUse(this, table);
+        if (table.tenant() != null) {
+            connections.tenants().requireRowSecurity(this::direct);
+        }
     }
 
     /** Refuses or reports an update over a document that the record cannot read. */
@@ -150,6 +153,11 @@ final class Statements {
     /** For each table with a DAO, the queries of the warm-up. */
     Map<String, Runnable> samples() {
         return samples;
+    }
+
+    /** Those that have a DAO, by name. */
+    Map<String, Supplier<RecordTable<?>>> tablesWithTenants() {
+        return tablesWithTenants;
     }
 
     TableWarnings warnings() {

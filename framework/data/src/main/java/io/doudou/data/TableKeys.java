@@ -25,10 +25,12 @@ final class TableKeys {
 
     @SuppressWarnings("deprecation") // The BOM of a program may select a jOOQ that has no other.
     static ForeignKey<Record, Record> foreign(
-            Table<Record> table, String column, String otherTable, String otherColumn) {
-        var columns = List.of(column);
+            Table<Record> table,
+            List<String> columns,
+            String otherTable,
+            List<String> otherColumns) {
         var fields = fields(table, columns);
-        var key = unique(new Referenced(otherTable, otherColumn, fields[0]), List.of(otherColumn));
+        var key = unique(new Referenced(otherTable, otherColumns, fields), otherColumns);
         return Internal.createForeignKey(
                 table, name(table, columns), fields, key, key.getFieldsArray(), true);
     }
@@ -53,9 +55,11 @@ final class TableKeys {
 
         @Serial private static final long serialVersionUID = 1;
 
-        Referenced(String table, String column, TableField<Record, ?> referring) {
+        Referenced(String table, List<String> columns, TableField<Record, ?>[] referring) {
             super(DSL.name(table.split("\\.")));
-            createField(DSL.name(column), referring.getDataType());
+            for (int i = 0; i < referring.length; i++) {
+                createField(DSL.name(columns.get(i)), referring[i].getDataType());
+            }
         }
     }
 }

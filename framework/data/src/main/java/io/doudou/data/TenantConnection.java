@@ -81,6 +81,12 @@ final class TenantConnection implements InvocationHandler {
                 && isLoneQuery(sql)) {
             return TenantQuery.of((Connection) proxy, connection, sql, this::forget);
         }
+        if (method.getName().equals("unwrap")
+                && arguments != null
+                && arguments[0] instanceof Class<?> type
+                && type.getSimpleName().matches("PGConnection|BaseConnection|PgConnection")) {
+            beforeDriverCall();
+        }
         if (method.getName().equals("rollback")) {
             undo();
         }
@@ -88,6 +94,19 @@ final class TenantConnection implements InvocationHandler {
         return result instanceof Statement statement
                 ? watched((Connection) proxy, statement, sql)
                 : result;
+    }
+
+    /**
+     * The driver's {@code COPY} passes no statement, and would have the tenant of an earlier one.
+     */
+    private synchronized void beforeDriverCall() throws SQLException {
+        var engine = Dialect.POSTGRES.engine();
+        if (mayBeSet
+                && !wanted().equals(known)
+                && engine.isInTransaction(driver)
+                && engine.commitRefusal(connection).isEmpty()) {
+            set(wanted());
+        }
     }
 
     private boolean isLoneQuery(String sql) throws SQLException {

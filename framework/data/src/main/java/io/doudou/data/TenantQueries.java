@@ -2,6 +2,7 @@ package io.doudou.data;
 
 import io.doudou.call.Tenant;
 
+import org.jooq.Condition;
 import org.jooq.ExecuteListener;
 import org.jooq.Field;
 import org.jooq.QualifiedAsterisk;
@@ -28,22 +29,41 @@ record TenantQueries(Dialect dialect) implements VisitListener {
     @Override
     public void visitStart(VisitContext visit) {
         switch (visit.queryPart()) {
-            case Select<?> select when hides(select.$from()) ->
-                    visit.queryPart(select.$from(limited(select.$from())));
+            case Select<?> select when hides(select.$from()) -> visit.queryPart(limited(select));
             case QOM.Update<?> update -> limit(update, visit);
             case QOM.Delete<?> delete when hides(delete.$from()) || hides(delete.$using()) ->
                     visit.queryPart(
-                            delete.$from(limited(delete.$from())).$using(limited(delete.$using())));
+                            delete.$from(limited(delete.$from()))
+                                    .$using(limited(delete.$using()))
+                                    .$where(enclosed(delete.$where())));
             // SQLite would get a delete.
             case QOM.Truncate<?> truncate -> truncate.$table().forEach(TenantQueries::refuse);
             default -> refuseUncovered(visit);
         }
     }
 
+    private Select<?> limited(Select<?> select) {
+        SeekDirection.requireForward(select);
+        return select.$from(limited(select.$from())).$where(enclosed(select.$where()));
+    }
+
+    /**
+     * A field of plain SQL has no parentheses, so its {@code or} would escape the tenant's
+     * condition.
+     */
+    private static Condition enclosed(@Nullable Condition condition) {
+        return condition == null || condition.getClass() == DSL.noCondition().getClass()
+                ? DSL.noCondition()
+                : DSL.condition("{0}", condition);
+    }
+
     private void limit(QOM.Update<?> update, VisitContext visit) {
         update.$set().keySet().forEach(target -> refuseMove(target, update.$table()));
         if (hides(update.$table()) || hides(update.$from())) {
-            visit.queryPart(update.$table(limited(update.$table())).$from(limited(update.$from())));
+            visit.queryPart(
+                    update.$table(limited(update.$table()))
+                            .$from(limited(update.$from()))
+                            .$where(enclosed(update.$where())));
         }
     }
 
@@ -79,7 +99,7 @@ record TenantQueries(Dialect dialect) implements VisitListener {
                     when join.$table2() instanceof RecordTable<?> own && hides(own) ->
                     limited(join.$table1())
                             .leftJoin(new TenantRows(own))
-                            .on(DSL.and(join.$on(), TenantRows.condition(own, dialect)));
+                            .on(DSL.and(enclosed(join.$on()), TenantRows.condition(own, dialect)));
             case QOM.JoinTable<?, ?> join when hides(join) ->
                     join.$table1(limited(join.$table1())).$table2(limited(join.$table2()));
             default -> table;
@@ -127,7 +147,7 @@ record TenantQueries(Dialect dialect) implements VisitListener {
         }
     }
 
-    private static boolean qualifies(VisitContext visit) {
+    static boolean qualifies(VisitContext visit) {
         return !visit.context().declareTables()
                 && Stream.of(visit.queryParts())
                         .anyMatch(

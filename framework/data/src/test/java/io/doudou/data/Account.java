@@ -8,6 +8,7 @@ import jakarta.persistence.Table;
 import org.jspecify.annotations.Nullable;
 
 /** A row with two unique columns, of which the first may be null. */
+@Shared
 @Table
 public record Account(
         @Id @GeneratedValue long id,

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 
 /** A row whose JSON column nests records in every way. */
+@Shared
 @Table
 public record Basket(@Id int id, Content content, @Version long version) {
 

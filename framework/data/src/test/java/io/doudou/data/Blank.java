@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.UUID;
 
 /** A column of every type, each of which may be null. */
+@Shared
 @Table
 public record Blank(
         @Id int id,

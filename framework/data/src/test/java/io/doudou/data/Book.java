@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** A record with a component of each kind that the compiler treats in its own way. */
+@Shared
 @Table(name = "t_book")
 public record Book(
         @Id @GeneratedValue long id,

@@ -11,6 +11,7 @@ import jakarta.persistence.Table;
 import java.util.List;
 
 /** A row with one record embedded twice. */
+@Shared
 @Table
 public record Consignment(
         @Id long id,

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A row with a JSON column of each kind. */
+@Shared
 @Table
 public record Crate(
         @Id long id,

@@ -6,6 +6,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
 /** A row with columns that the database fills, or that never change. */
+@Shared
 @Table
 public record Draft(
         @Id @GeneratedValue long id,

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.UUID;
 
 /** A row whose columns can hold more than its components, when another program writes them. */
+@Shared
 @Table
 public record Gauge(
         @Id int id,

@@ -6,5 +6,6 @@ import jakarta.persistence.Table;
 import java.util.List;
 
 /** A row whose JSON column has neither records nor constants. */
+@Shared
 @Table
 public record Labelled(@Id int id, List<String> labels) {}

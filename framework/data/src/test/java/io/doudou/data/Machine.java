@@ -7,6 +7,7 @@ import jakarta.persistence.Table;
 import org.jspecify.annotations.Nullable;
 
 /** Columns of types that Java has no class for. */
+@Shared
 @Table
 public record Machine(
         @Id int id,

@@ -10,6 +10,7 @@ import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
 
 /** A row with each kind of value that has a year. */
+@Shared
 @Table
 public record Moment(
         @Id int id,

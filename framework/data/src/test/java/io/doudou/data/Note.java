@@ -7,6 +7,7 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
 /** The first record of the manual. */
+@Shared
 @Table
 @Buildable
 public record Note(@Id @GeneratedValue long id, String text, int stars) {}

@@ -8,6 +8,7 @@ import jakarta.persistence.Table;
 import java.util.List;
 
 /** A row whose JSON column has a constraint. */
+@Shared
 @Table
 public record Parcel(@Id int id, Content content) {
 

@@ -14,6 +14,7 @@ import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
 
 /** A row whose columns hold less than its components can. */
+@Shared
 @Table
 public record Payment(
         @Id @GeneratedValue long id,

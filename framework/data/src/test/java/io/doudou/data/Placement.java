@@ -5,6 +5,7 @@ import jakarta.persistence.ManyToOne;
 import jakarta.persistence.Table;
 
 /** A book is on a shelf. */
+@Shared
 @Table
 public record Placement(
         @Id @ManyToOne(targetEntity = Book.class) long bookId,

@@ -7,6 +7,7 @@ import jakarta.persistence.Table;
 import org.jspecify.annotations.Nullable;
 
 /** Refers to {@link Team}, and to its own table. */
+@Shared
 @Table
 public record Player(
         @Id long id,

@@ -11,6 +11,7 @@ import jakarta.persistence.Version;
 import java.math.BigDecimal;
 
 /** A versioned row that refers to another. */
+@Shared
 @Table
 @Buildable
 public record Product(

@@ -7,6 +7,7 @@ import jakarta.persistence.Table;
 import java.math.BigDecimal;
 
 /** A row with an SQL type that rounds. */
+@Shared
 @Table
 public record Reading(
         @Id int meter,

@@ -15,6 +15,7 @@ import jakarta.persistence.Table;
  *
  * @param stars one to five
  */
+@Shared
 @Table(indexes = @Index(name = "review_author", columnList = "author, book_id DESC", unique = true))
 public record Review(
         @Id @GeneratedValue long id,

@@ -12,8 +12,13 @@ import io.doudou.data.sql.Jdbc;
 import io.doudou.data.tenant.Cart;
 import io.doudou.data.tenant.Note;
 import io.doudou.data.tenant.NoteDao;
+import io.doudou.data.tenant.Stock;
 import io.doudou.testkit.LogLines;
 
+import jakarta.persistence.Entity;
+import jakarta.persistence.Id;
+
+import org.apache.ibatis.annotations.CacheNamespace;
 import org.apache.ibatis.annotations.Select;
 import org.apache.ibatis.mapping.Environment;
 import org.apache.ibatis.session.Configuration;
@@ -24,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.postgresql.PGConnection;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -252,10 +258,167 @@ class RowSecurityTest {
     }
 
     @Test
-    void aUserThatBypassesRowSecurityIsNamed() {
+    void aUserThatBypassesRowSecurityIsRefusedOrWithEarlierDefaultsNamed() throws Exception {
         try (var log = new LogLines("io.doudou.data");
-                var _ = open(url)) {
+                var _ = openAsOwner();
+                var earlier = Databases.withDefaults("0.5.0", url);
+                var database = Database.at(url)) {
+            assertThat(Tenant.of("a").call(NoteDao.of(earlier)::countAll)).isOne();
             assertThat(log.with("the database user postgres bypasses row security")).hasSize(1);
+            var notes = NoteDao.of(database);
+            database.ping();
+            assertThatThrownBy(() -> checkStart(database))
+                    .hasMessageContaining("bypasses row security");
+            assertThatThrownBy(() -> Tenant.of("a").call(notes::countAll))
+                    .hasMessageContaining("bypasses row security");
+        }
+    }
+
+    private static void checkStart(Database database) throws InterruptedException {
+        new DatabaseInspection(database.statements(), database::jooq).checkStart();
+    }
+
+    @Test
+    void noPolicyOrViewOfATeamShowsOtherTenants() throws Exception {
+        try (var _ = openAsOwner();
+                var admin = DriverManager.getConnection(url)) {
+            Jdbc.execute(
+                    admin,
+                    """
+                    create policy visible on note using (text <> '');
+                    create view of_admin as select * from note;
+                    create view of_invoker with (security_invoker) as select * from note;
+                    create materialized view totals as select count(*) from of_invoker;
+                    grant select on of_admin, of_invoker, totals to public
+                    """);
+        }
+        try (var log = new LogLines("io.doudou.data");
+                var database = Database.at(url.replace("user=postgres", "user=" + owner))) {
+            var _ = NoteDao.of(database);
+            database.ping();
+            checkStart(database);
+
+            assertThat(log.with("bypasses the row security")).hasSize(2);
+            assertThat(log.with("lack the tenant")).isEmpty();
+            Tenant.of("a")
+                    .run(
+                            () -> {
+                                assertThat(texts(database)).containsExactly("of a");
+                                assertThat(database.jooq().fetch("select * from of_invoker"))
+                                        .hasSize(1);
+                                for (var view : List.of("of_admin", "totals")) {
+                                    assertThatThrownBy(
+                                                    () ->
+                                                            database.jooq()
+                                                                    .fetch("select * from " + view))
+                                            .hasMessageContaining(view + " has tenants");
+                                }
+                            });
+        }
+    }
+
+    @Test
+    void plainSqlUsesTheIndexOfTheTenant() {
+        try (var database = openAsOwner()) {
+            var jooq = database.jooq();
+            Tables.update(database, Stock.class);
+            Tenant.ALL.run(
+                    () ->
+                            jooq.execute(
+                                    "insert into note (id, tenant, code, text) select i, i % 100,"
+                                        + " i, '' from generate_series(100, 20099) i; insert into"
+                                        + " stock select i % 100, i, 0, 0 from generate_series(1,"
+                                        + " 20000) i; analyze note, stock"));
+
+            for (var query : List.of("select * from note", "select * from stock")) {
+                assertThat(Tenant.of("7").call(() -> jooq.fetch("explain " + query).formatCSV()))
+                        .contains("Index Scan")
+                        .doesNotContain("Seq Scan");
+                assertThat(Tenant.of("7").call(() -> jooq.fetch(query))).hasSize(200);
+                assertThat(Tenant.of("07").call(() -> jooq.fetch(query))).isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void copyHasTheTenantOfItsWork() {
+        try (var database = openAsOwner()) {
+            database.transaction(
+                    () -> {
+                        Tenant.ALL.call(() -> texts(database));
+                        var copied =
+                                Tenant.of("a")
+                                        .call(
+                                                () ->
+                                                        database.jdbc(
+                                                                connection -> {
+                                                                    var copy =
+                                                                            connection
+                                                                                    .unwrap(
+                                                                                            PGConnection
+                                                                                                    .class)
+                                                                                    .getCopyAPI()
+                                                                                    .copyOut(
+                                                                                            "copy note"
+                                                                                                + " to stdout");
+                                                                    assertThat(copy.readFromCopy())
+                                                                            .isNotNull();
+                                                                    return copy.readFromCopy();
+                                                                }));
+                        assertThat(copied).isNull();
+                    });
+        }
+    }
+
+    @CacheNamespace
+    interface CachedMapper {
+        @Select("select text from note")
+        List<String> texts();
+    }
+
+    @Test
+    void theCacheThatSessionsOfMyBatisShareIsRefused() {
+        try (var database = openAsOwner()) {
+            var configuration =
+                    new Configuration(
+                            new Environment(
+                                    "notes", new JdbcTransactionFactory(), database.dataSource()));
+            configuration.addMapper(CachedMapper.class);
+            configuration.addInterceptor(new MyBatisPlugin());
+            try (var session = new SqlSessionFactoryBuilder().build(configuration).openSession()) {
+                assertThatThrownBy(
+                                () ->
+                                        Tenant.of("a")
+                                                .call(session.getMapper(CachedMapper.class)::texts))
+                        .hasMessageContaining("set useCache to false");
+            }
+        }
+    }
+
+    @Entity(name = "note")
+    static class NoteEntity {
+        @Id long id;
+        String text;
+    }
+
+    @Test
+    void aSessionOfHibernateServesOneTenant() {
+        try (var database = openAsOwner()) {
+            var configuration =
+                    new org.hibernate.cfg.Configuration().addAnnotatedClass(NoteEntity.class);
+            configuration
+                    .getProperties()
+                    .put("hibernate.connection.datasource", database.dataSource());
+            try (var factory = configuration.buildSessionFactory();
+                    var first = factory.openSession();
+                    var second = factory.openSession()) {
+                assertThat(Tenant.of("a").call(() -> first.find(NoteEntity.class, 1L)).text)
+                        .isEqualTo("of a");
+                assertThat(Tenant.of("b").call(() -> second.find(NoteEntity.class, 1L))).isNull();
+                assertThatThrownBy(
+                                () -> Tenant.of("b").call(() -> first.find(NoteEntity.class, 1L)))
+                        .hasMessageContaining("open one for each");
+            }
         }
     }
 

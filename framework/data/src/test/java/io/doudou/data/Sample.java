@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 
 /** Every type that a component can have. */
+@Shared
 @Table
 public record Sample(
         @Id UUID id,

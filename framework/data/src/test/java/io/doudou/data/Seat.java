@@ -6,5 +6,6 @@ import jakarta.persistence.Table;
 import jakarta.persistence.UniqueConstraint;
 
 /** A row with a unique constraint of two columns. */
+@Shared
 @Table(uniqueConstraints = @UniqueConstraint(columnNames = {"hall", "place"}))
 public record Seat(@Id @GeneratedValue long id, int hall, int place) {}

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.UUID;
 
 /** A row whose columns are hard to sort: they have nulls, equal values and an enum. */
+@Shared
 @Table
 public record Task(
         @Id int list,

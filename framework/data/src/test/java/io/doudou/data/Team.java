@@ -8,6 +8,7 @@ import jakarta.persistence.Table;
 import org.jspecify.annotations.Nullable;
 
 /** Refers to {@link Player}, which refers back. */
+@Shared
 @Table
 public record Team(
         @Id long id,

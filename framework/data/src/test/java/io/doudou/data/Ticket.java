@@ -5,5 +5,6 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
 /** A row that has nothing but a generated key. */
+@Shared
 @Table
 public record Ticket(@Id @GeneratedValue long id) {}

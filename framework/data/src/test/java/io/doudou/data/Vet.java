@@ -8,6 +8,7 @@ import jakarta.persistence.Table;
 import java.math.BigInteger;
 
 /** A record with integer types that only MySQL and MariaDB have. */
+@Shared
 @Table
 public record Vet(
         @Id @GeneratedValue @Column(columnDefinition = "int(4) unsigned") long id,

@@ -8,6 +8,7 @@ import jakarta.persistence.Table;
 import java.time.Instant;
 
 /** A row whose time MySQL sets by itself. */
+@Shared
 @Table
 public record Visit(
         @Id @GeneratedValue long id,

@@ -8,6 +8,7 @@ import jakarta.persistence.Table;
 import org.jspecify.annotations.Nullable;
 
 /** A table whose names are reserved words, or have capitals and spaces. */
+@Shared
 @Table(name = "Order", indexes = @Index(name = "By", columnList = "group, Two Words DESC"))
 public record Word(
         @Id @Column(name = "select", length = 100) String select,

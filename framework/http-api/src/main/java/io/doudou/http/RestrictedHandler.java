@@ -17,6 +17,8 @@ record RestrictedHandler(Access access, Handler handler) implements Handler {
                     ? new Fault(403, "access.denied", "The caller is not allowed to do this.")
                     : new Fault(401, "login.missing", "This operation requires authentication.");
         }
-        return handler.handle(request);
+        return access.equals(Access.ANYONE)
+                ? handler.handle(request)
+                : TenantCheck.checked(handler, request);
     }
 }

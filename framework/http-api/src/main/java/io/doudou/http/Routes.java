@@ -98,7 +98,7 @@ public final class Routes {
                             keepsRoutes
                                     ? CheckedFilter.of(filter, route)
                                     : CheckedFilter.lenient(filter, route);
-                    return route.with(checked.around(route.handler()));
+                    return route.with(TenantCheck.around(checked, route.handler()));
                 });
     }
 

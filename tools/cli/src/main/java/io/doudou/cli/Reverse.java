@@ -28,6 +28,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Writes Java records from database tables: {@code doudou ddl --reverse}. */
 final class Reverse {
@@ -100,7 +101,11 @@ final class Reverse {
                         name ->
                                 name.startsWith(prefix)
                                         && (only.isEmpty()
-                                                || only.stream().anyMatch(name::equalsIgnoreCase)));
+                                                || only.stream().anyMatch(name::equalsIgnoreCase)),
+                        tables.records().stream()
+                                .flatMap(it -> it.tenant().stream())
+                                .map(Column::name)
+                                .collect(Collectors.toSet()));
         var names = found.tables().stream().map(table -> table.description().name()).toList();
         var missing =
                 only.stream()

@@ -86,6 +86,24 @@ final class ContractCheck {
         return Optional.ofNullable(sections.get(type.getQualifiedName().toString()));
     }
 
+    /** The records of the module's tables, also those that an incremental build leaves alone. */
+    List<TypeElement> tables(Set<String> roots) throws IOException {
+        return current(roots).sections().stream()
+                .filter(it -> it.kind() == Section.Kind.TABLE)
+                .flatMap(
+                        it ->
+                                Stream.ofNullable(
+                                        environment
+                                                .getElementUtils()
+                                                .getTypeElement(it.javaName())))
+                .toList();
+    }
+
+    /** Whether this compilation has a table. */
+    boolean hasTables() {
+        return sections.values().stream().anyMatch(it -> it.kind() == Section.Kind.TABLE);
+    }
+
     /** Commands analyze the sources of several modules at once. */
     private Contract releasedFor(TypeElement type) {
         var own = files.released(type);

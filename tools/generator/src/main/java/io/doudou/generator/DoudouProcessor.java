@@ -8,10 +8,13 @@ import io.doudou.generator.read.JsonRecordReader;
 import io.doudou.generator.read.Nesting;
 import io.doudou.generator.read.OutdatedTypes;
 import io.doudou.generator.read.PackedReader;
+import io.doudou.generator.read.SharedTables;
 import io.doudou.generator.read.SourceFiles;
 import io.doudou.release.StricterRule;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -159,6 +162,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         types.forEach(type -> generator.reporter().guard(type, () -> generate(type, generator)));
         if (round.processingOver() && !round.errorRaised() && progress.isComplete()) {
             reportBreaks(generator.reporter());
+            reportOpenTables(generator);
             auditLocalClasses(generator);
         }
     }
@@ -266,6 +270,26 @@ public final class DoudouProcessor extends AbstractProcessor {
             LocalClasses.watch(processingEnv, type -> audit(List.of(type), generator));
         } catch (IllegalArgumentException | LinkageError otherCompiler) {
             // Only javac shows a processor the bodies of methods.
+        }
+    }
+
+    private void reportOpenTables(TypeGenerator generator) throws IOException {
+        if (!contract.hasTables()) {
+            return;
+        }
+        boolean binds = StricterRule.CLOSED_TENANTS.binds(generator.options().defaults());
+        var kind = binds ? Diagnostic.Kind.ERROR : Diagnostic.Kind.WARNING;
+        var note = binds ? "" : " (an error from doudou.defaults 0.6.0 on)";
+        // Commands analyze the sources of several modules at once.
+        var byModule = new LinkedHashMap<Optional<?>, List<TypeElement>>();
+        for (var record : contract.tables(roots)) {
+            byModule.computeIfAbsent(folders.resources(record), _ -> new ArrayList<>()).add(record);
+        }
+        for (var records : byModule.values()) {
+            SharedTables.undeclared(records)
+                    .forEach(
+                            (record, message) ->
+                                    generator.reporter().report(kind, message + note, record));
         }
     }
 

@@ -13,6 +13,7 @@ import io.doudou.generator.read.ModelReader;
 import io.doudou.generator.read.PackedReader;
 import io.doudou.generator.read.ResourceFiles;
 import io.doudou.generator.read.ServiceReader;
+import io.doudou.generator.read.SharedTables;
 import io.doudou.generator.read.TableReader;
 import io.doudou.generator.read.TopicsReader;
 import io.doudou.generator.shape.SectionReader;
@@ -25,6 +26,7 @@ import io.doudou.generator.write.OpenApiWriter;
 import io.doudou.generator.write.SourceText;
 import io.doudou.generator.write.TableDocument;
 import io.doudou.generator.write.ToolsWriter;
+import io.doudou.release.StricterRule;
 
 import java.io.IOException;
 import java.util.List;
@@ -201,7 +203,12 @@ record TypeGenerator(
         if (reader.problems().isEmpty() && !reader.isUnresolved()) {
             writeCode(javaWriter(type).write(table, options.defaults()), type);
             writeDocument(type, TableDocument.SUFFIX, TableDocument.write(table));
-            contract.add(SectionReader.readWithChildren(table), type);
+            // The commands of earlier releases would take the word for a changed encoding.
+            var scope =
+                    StricterRule.CLOSED_TENANTS.binds(options.defaults())
+                            ? SharedTables.scope(table, type)
+                            : "";
+            contract.add(SectionReader.readWithChildren(table, scope), type);
         }
     }
 

@@ -33,7 +33,7 @@ public final class PostgresOfTests implements TestDatabases {
     private static String execute(String sql, String database) {
         try {
             var server = Started.SERVER.join();
-            try (var connection = DriverManager.getConnection(server.url("postgres"));
+            try (var connection = DriverManager.getConnection(server.adminUrl("postgres"));
                     var statement = connection.createStatement()) {
                 statement.execute(sql);
             }

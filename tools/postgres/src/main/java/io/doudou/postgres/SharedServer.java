@@ -164,6 +164,8 @@ public final class SharedServer implements AutoCloseable {
                 throw new IOException((outcome.output() + log).strip());
             }
         }
+        new OrdinaryRole(binaries, adminUrl(LocalPostgres.DATABASE))
+                .createIfMissing(Files.readString(folder.resolve(PASSWORD)).strip());
         Files.writeString(
                 folder.resolve(LocalPostgres.ADDRESS_FILE),
                 url(LocalPostgres.DATABASE) + "\n" + folder + "\n");
@@ -198,11 +200,21 @@ public final class SharedServer implements AutoCloseable {
 
     /** The JDBC URL of a database, with the password. */
     public String url(String database) throws IOException {
-        return "jdbc:postgresql://%s:%s/%s?user=postgres&password=%s&sslmode=disable"
+        return url(database, OrdinaryRole.NAME);
+    }
+
+    /** The same for the superuser. */
+    String adminUrl(String database) throws IOException {
+        return url(database, "postgres");
+    }
+
+    private String url(String database, String role) throws IOException {
+        return "jdbc:postgresql://%s:%s/%s?user=%s&password=%s&sslmode=disable"
                 .formatted(
                         HOST,
                         Files.readString(folder.resolve(PORT)).strip(),
                         database,
+                        role,
                         Files.readString(folder.resolve(PASSWORD)).strip());
     }
 

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
 
 @Tag("system")
 class SharedServerTest {
@@ -61,10 +62,41 @@ class SharedServerTest {
         project = Files.move(project, other.resolve("moved"));
 
         try (var _ = use()) {
-            execute(url(), "checkpoint");
+            execute(url(), "set role postgres; checkpoint");
             execute(url(), "select name from tea");
         }
         assertThatThrownBy(this::url).hasMessageContaining("doudou db");
+    }
+
+    @Test
+    void rowSecurityBindsProgramsAlsoInTheTablesAndViewsOfTheSuperuser() throws Exception {
+        try (var earlier = use()) {
+            execute(
+                    earlier.adminUrl("postgres"),
+                    """
+                    drop role doudou;
+                    create table tea (id serial, name text);
+                    create view teas as select * from tea;
+                    create policy green on tea using (name = 'green');
+                    alter table tea enable row level security, force row level security
+                    """);
+            try (var _ = use()) {
+                execute(
+                        url(),
+                        "alter table tea add price int; insert into tea (name) values ('green');"
+                                + " create extension pg_trgm");
+                for (var table : List.of("tea", "teas")) {
+                    assertThatThrownBy(
+                                    () ->
+                                            execute(
+                                                    url(),
+                                                    "insert into "
+                                                            + table
+                                                            + " (name) values ('black')"))
+                            .hasMessageContaining("row-level security");
+                }
+            }
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.doudou.data.hibernate;
 
 import io.doudou.data.sql.DelayedWrites;
+import io.doudou.data.sql.TenantCaches;
 
 import org.hibernate.boot.Metadata;
 import org.hibernate.boot.spi.BootstrapContext;
@@ -15,7 +16,10 @@ import java.sql.SQLException;
 
 import javax.sql.DataSource;
 
-/** Adds a {@link WritesListener} to each session factory on the DataSource of a database. */
+/**
+ * Adds a {@link WritesListener} and a {@link TenantsListener} to each session factory on the
+ * DataSource of a database.
+ */
 public final class WritesIntegrator implements Integrator {
 
     private static final Logger LOG = System.getLogger(WritesIntegrator.class.getName());
@@ -31,6 +35,7 @@ public final class WritesIntegrator implements Integrator {
                             : null;
             if (source != null && source.isWrapperFor(DelayedWrites.class)) {
                 new WritesListener(source.unwrap(DelayedWrites.class)).addTo(factory);
+                new TenantsListener(source.unwrap(TenantCaches.class)).addTo(factory);
             }
         } catch (SQLException | RuntimeException ofAnotherDatabase) {
             LOG.log(Level.DEBUG, "Hibernate's DataSource cannot be unwrapped", ofAnotherDatabase);

@@ -20,6 +20,7 @@ import io.doudou.figure.Figure;
 import io.doudou.health.Check;
 import io.doudou.health.Resource;
 import io.doudou.option.Settings;
+import io.doudou.release.StricterRule;
 import io.doudou.system.AdvancingClock;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
@@ -90,6 +91,7 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
     private final Optional<OutboxQueues> queues;
     private final EarlierNodes earlierNodes;
     private final OrderGuard guard;
+    private final TenantLanes lanes;
     private final Retention retention;
     private final Census census;
     private final AtomicBoolean isClosed = new AtomicBoolean();
@@ -102,6 +104,9 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
         this.table = new OutboxTable(database, Owner.of(broker), ticker);
         this.workers = new Workers(ticker);
         var sql = new OutboxSql(database);
+        this.lanes =
+                new TenantLanes(
+                        sql, StricterRule.CLOSED_TENANTS.binds(Housekeeping.settings(database)));
         this.earlierNodes = new EarlierNodes(sql, table, ticker);
         this.guard = new OrderGuard(sql, table.owner(), earlierNodes, ticker);
         this.retention = new Retention(ticker);
@@ -174,6 +179,7 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
             warnOfStrandedEvents();
         }
         var fanOut = queues.flatMap(OutboxQueues::open);
+        fanOut.ifPresent(_ -> lanes.noteQueues());
         if (!isTableNew && knownQueues().isEmpty()) {
             earlierNodes.assume();
         }
@@ -238,7 +244,7 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
     }
 
     private void store(String topic, Message message) {
-        table.add(topic, key(message), message);
+        table.add(topic, lanes.ofPublished(topic, key(message), message), message);
         database.afterCommit(() -> dispatcher.wake(topic));
     }
 
@@ -272,13 +278,8 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
     void schedule(String topic, Message message, Instant due) {
         Broker.requireTopic(topic);
         // A delayed task acts as the program: a timeout is not the deed of the user who set it.
-        withTables(
-                () ->
-                        scheduled.add(
-                                topic,
-                                key(message),
-                                sent(message).without(Attribution.ACTOR_HEADER),
-                                due));
+        var task = sent(message).without(Attribution.ACTOR_HEADER);
+        withTables(() -> scheduled.add(topic, lanes.ofScheduled(key(message), task), task, due));
     }
 
     /**

@@ -27,6 +27,7 @@ final class AlterTable implements Alterations {
     private final Ddl ddl;
     private final Locks locks;
     private final boolean isOnline;
+    private final boolean areReferrersOnline;
     private boolean hasOnlineIndex;
 
     /**
@@ -42,12 +43,8 @@ final class AlterTable implements Alterations {
         this.draft = draft;
         this.ddl = planning.ddl();
         this.locks = new Locks(planning.dialect(), table, found.hasRows());
-        this.isOnline =
-                found.hasRows()
-                        && (planning.purpose() == Purpose.REVIEW
-                                || planning.purpose() == Purpose.MIGRATION)
-                        && planning.catalog() instanceof PostgresCatalog postgres
-                        && !postgres.isPartitioned(stored.name());
+        this.isOnline = planning.isOnline(stored);
+        this.areReferrersOnline = isOnline && planning.areReferrersOnline(table);
     }
 
     @Override
@@ -106,12 +103,38 @@ final class AlterTable implements Alterations {
     }
 
     @Override
+    public void widenKey(List<String> key) throws SQLException {
+        var alter = "alter table " + ddl.name(table);
+        var add = " add primary key (" + ddl.names(key) + ")";
+        var sql =
+                switch (planning.dialect()) {
+                    case POSTGRES ->
+                            List.of(ddl.dropConstraint(table, postgresKeyName()) + "," + add);
+                    case MARIADB, MYSQL -> List.of(alter + " drop primary key," + add);
+                    case H2, SQLITE -> List.of(alter + " drop primary key", alter + add);
+                };
+        draft.lock(table);
+        draft.add(Phase.KEY, Step.of(Words.widenKey(table), sql).warning(locks.ofRewrite()));
+    }
+
+    private String postgresKeyName() throws SQLException {
+        return planning.catalog()
+                .query(
+                        "select conname from pg_constraint where contype = 'p' and conrelid ="
+                                + " to_regclass(?)",
+                        row -> row.getString(1),
+                        ddl.name(stored.name()))
+                .getFirst();
+    }
+
+    @Override
     public void addIndex(IndexDefinition index, Optional<IndexDetails> replaced) {
         boolean isReferenced = planning.isReferenced(table, index);
         // Uniqueness must have no gap, and a new foreign key cannot wait for its index.
         boolean concurrently =
                 isOnline
-                        && !isReferenced
+                        && (!isReferenced
+                                || (areReferrersOnline && planning.beginsWithTenant(table, index)))
                         && replaced.filter(old -> old.isValid() && old.definition().unique())
                                 .isEmpty();
         var sql = new ArrayList<String>();
@@ -122,7 +145,7 @@ final class AlterTable implements Alterations {
         } else {
             replaced.ifPresent(old -> sql.add(ddl.dropIndex(table, old)));
             sql.add(
-                    isReferenced
+                    !concurrently && planning.mayBeReferenced(table, index)
                             ? ddl.createReferencedIndex(table, index)
                             : ddl.createIndex(table, index, concurrently));
         }
@@ -154,7 +177,16 @@ final class AlterTable implements Alterations {
         var words = Words.refer(table, key, replaced);
         var add = ddl.addForeignKey(table, key);
         if (isOnline && replaced.isEmpty()) {
-            addOnline(words, validated(ddl.foreignKey(key), key.name()), key.name());
+            var steps = new ArrayList<>(validated(ddl.foreignKey(key), key.name()));
+            if (key.hasTenant()) {
+                steps.set(
+                        0,
+                        JointLock.around(
+                                List.of(table, key.definition().table()), steps.getFirst()));
+            }
+            draft.add(
+                    key.hasTenant() ? Phase.ONLINE_TENANT_REFERENCE : Phase.ONLINE,
+                    online(words, steps, key.name()));
             return;
         }
         var sql =
@@ -162,11 +194,14 @@ final class AlterTable implements Alterations {
                         .orElse(List.of(add));
         var step =
                 restoring(Step.of(words, sql), replaced.map(old -> ddl.addForeignKey(table, old)));
-        draft.add(Phase.REFERENCE, step.warning(locks.ofConstraint()));
+        draft.add(
+                key.hasTenant() ? Phase.TENANT_REFERENCE : Phase.REFERENCE,
+                step.warning(locks.ofConstraint()));
     }
 
     @Override
     public void dropForeignKey(ForeignKeyDetails key) {
+        planning.tenantOf(table).ifPresent(_ -> draft.lock(table));
         var words = Words.drop("foreign key", key.name(), table);
         draft.add(Phase.DROP, Step.of(words, ddl.dropForeignKey(table, key)));
     }
@@ -211,12 +246,25 @@ final class AlterTable implements Alterations {
                 mustBeRepeatable() && !isTaken
                         ? new RepeatableDdl(table).addConstraint(constraint, definition)
                         : "alter table " + ddl.name(table) + " add " + definition;
-        return List.of(add + " not valid", ddl.validate(table, constraint));
+        var validate = ddl.validate(table, constraint);
+        // A setting of the session may be lost behind a pooler, and then row security refuses the
+        // check.
+        return List.of(
+                add + " not valid",
+                planning.tenantOf(table).isEmpty()
+                        ? validate
+                        : "do $all$ begin %s; %s; end $all$"
+                                .formatted(RowSecurity.OF_ALL_TENANTS, validate));
     }
 
     private void addOnline(String words, List<String> sql, String constraint) {
-        var undo = List.of(ddl.dropConstraint(table, constraint));
-        draft.add(Phase.ONLINE, Step.of(words, sql).undoneBy(undo).asOnline());
+        draft.add(Phase.ONLINE, online(words, sql, constraint));
+    }
+
+    private Step online(String words, List<String> sql, String constraint) {
+        return Step.of(words, sql)
+                .undoneBy(List.of(ddl.dropConstraint(table, constraint)))
+                .asOnline();
     }
 
     /** Only PostgreSQL rolls a drop back when the rows refuse what was to replace it. */

@@ -1,6 +1,7 @@
 package io.doudou.data.schema;
 
 import java.sql.SQLException;
+import java.util.List;
 import java.util.Optional;
 
 /** Turns the differences of one existing table into steps. Each is decided on and allowed. */
@@ -13,6 +14,9 @@ sealed interface Alterations permits AlterTable, SqliteRebuild {
     void dropColumn(ColumnDetails column);
 
     void changeComment(String comment);
+
+    /** Replaces the primary key by one that also has the tenant. */
+    void widenKey(List<String> key) throws SQLException;
 
     /** Creates an index, in place of the one with its name if there is one. */
     void addIndex(IndexDefinition index, Optional<IndexDetails> replaced);

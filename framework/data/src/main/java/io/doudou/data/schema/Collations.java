@@ -29,7 +29,7 @@ record Collations(Planning planning, Renames renames) {
                     && !hasKey
                     && TypeChange.isText(column.type())
                     && declared(column).isEmpty()) {
-                var needed = ofTarget(key.get(), DEPTH_MAX);
+                var needed = ofTarget(key.get(), column.name(), DEPTH_MAX);
                 columns.add(
                         found.isEmpty() && needed.equals(collation)
                                 ? column
@@ -41,8 +41,12 @@ record Collations(Planning planning, Renames renames) {
         return wanted.withColumns(columns).withCollation(collation);
     }
 
-    private String ofTarget(ForeignKeyDefinition key, int depth) throws SQLException {
-        var name = key.referenced().getFirst();
+    private String ofTarget(ForeignKeyDefinition key, String column, int depth)
+            throws SQLException {
+        var name =
+                key.columns().getFirst().equalsIgnoreCase(column)
+                        ? key.referenced().getFirst()
+                        : key.referenced().getLast();
         var stored =
                 planning.catalog()
                         .inspect(renames.storedName(key.table()))
@@ -58,7 +62,7 @@ record Collations(Planning planning, Renames renames) {
         }
         var next = record.flatMap(table -> foreignKey(table, name));
         return next.isPresent() && depth > 0
-                ? ofTarget(next.get(), depth - 1)
+                ? ofTarget(next.get(), name, depth - 1)
                 : planning.catalog().exactCollation();
     }
 

@@ -3,6 +3,7 @@ package io.doudou.data.schema;
 import io.doudou.api.Internal;
 
 import java.sql.SQLException;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -27,11 +28,29 @@ public final class Describer {
      * @throws SQLException also if there is no such table
      */
     public ReversedTable reverse(String table) throws SQLException {
+        return reverse(table, Set.of());
+    }
+
+    /**
+     * The same in a project with tenants. Only PostgreSQL itself knows the column of every such
+     * table.
+     *
+     * @param tenants the names that the tenant's column has in other tables
+     */
+    public ReversedTable reverse(String table, Set<String> tenants) throws SQLException {
         var found = catalog.inspect(table);
         if (found.isEmpty()) {
             throw new SQLException("there is no table " + table);
         }
-        return new TableReversal(catalog, found.get()).reverse();
+        var guarded = new RowSecurity(catalog, false).tenantOf(table);
+        var named =
+                found.get().columns().stream()
+                        .filter(it -> !it.definition().nullable())
+                        .map(ColumnDetails::name)
+                        .filter(tenants::contains)
+                        .findFirst();
+        var reversal = new TableReversal(catalog, found.get(), guarded.or(() -> named).orElse(""));
+        return guarded.isPresent() ? catalog.inTransaction(reversal::reverse) : reversal.reverse();
     }
 
     /** Describes the record for a table; the name of the record class is left empty. */

@@ -49,7 +49,8 @@ final class DescriptionJson {
                     .required("column")
                     .required("table")
                     .required("referenced")
-                    .optional("options");
+                    .optional("options")
+                    .optional("tenant");
 
     private static final JsonFields CHECK =
             JsonFields.none().optional("name").required("condition");
@@ -157,12 +158,13 @@ final class DescriptionJson {
     }
 
     private static RecordDescription.Reference readReference(JsonReader in) {
-        var texts = new String[] {"", "", "", "", ""};
+        var texts = new String[] {"", "", "", "", "", ""};
         var object = in.object(REFERENCE);
         for (int field = object.next(); field >= 0; field = object.next()) {
             texts[field] = in.string();
         }
-        return new RecordDescription.Reference(texts[0], texts[1], texts[2], texts[3], texts[4]);
+        return new RecordDescription.Reference(
+                texts[0], texts[1], texts[2], texts[3], texts[4], texts[5]);
     }
 
     private static CheckDefinition readCheck(JsonReader in) {

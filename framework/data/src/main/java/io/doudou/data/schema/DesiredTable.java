@@ -38,7 +38,10 @@ final class DesiredTable {
                         record.columns().stream().map(this::column).toList(),
                         key,
                         record.indexes().stream().map(this::index).toList(),
-                        record.references().stream().map(this::foreignKey).toList(),
+                        record.references().stream()
+                                .filter(this::isPossible)
+                                .map(this::foreignKey)
+                                .toList(),
                         checks,
                         false);
     }
@@ -120,15 +123,37 @@ final class DesiredTable {
         return IndexDetails.plain(new IndexDefinition(name, index.unique(), index.columns()));
     }
 
+    /** H2 would check the key with the tenant before the other one has set the column. */
+    private boolean isPossible(RecordDescription.Reference reference) {
+        if (dialect == Dialect.H2
+                && !reference.tenant().isEmpty()
+                && record.references().stream()
+                        .anyMatch(
+                                it ->
+                                        it.column().equals(reference.column())
+                                                && it.options().matches("(?is).*\\bset\\s.*"))) {
+            omitted.add(
+                    "on H2, %s.%s can refer to the row of another tenant, because its foreign key has \"set null\" or \"set default\""
+                            .formatted(record.name(), reference.column()));
+            return false;
+        }
+        return true;
+    }
+
     private ForeignKeyDetails foreignKey(RecordDescription.Reference reference) {
+        boolean hasTenant = !reference.tenant().isEmpty();
         var key =
                 ForeignKeyDetails.of(
                         reference.name().isEmpty()
-                                ? name(reference.column(), "fkey")
+                                ? name(reference.column(), hasTenant ? "tenant_fkey" : "fkey")
                                 : reference.name(),
-                        List.of(reference.column()),
+                        hasTenant
+                                ? List.of(record.tenant().orElseThrow().name(), reference.column())
+                                : List.of(reference.column()),
                         reference.table(),
-                        List.of(reference.referenced()),
+                        hasTenant
+                                ? List.of(reference.tenant(), reference.referenced())
+                                : List.of(reference.referenced()),
                         reference.options());
         // A key of one column matches in the same way whatever it says.
         var match = dialect == Dialect.POSTGRES ? key.match() : "";

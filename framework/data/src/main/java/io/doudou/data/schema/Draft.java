@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 
 /** Collects the parts of a {@link Proposal}, and puts its steps in order. Not thread-safe. */
 final class Draft {
@@ -11,10 +13,17 @@ final class Draft {
     /** All steps of one phase run before those of the next, whatever their tables. */
     enum Phase {
         RENAME,
+        /** Fails if rows violate a later step, before any table is changed. */
+        CHECK,
+        LOCK,
         CHANGE,
         REFERENCE,
         DROP,
-        ONLINE
+        /** A primary key changes when no foreign key needs it any more. */
+        KEY,
+        TENANT_REFERENCE,
+        ONLINE,
+        ONLINE_TENANT_REFERENCE
     }
 
     private final Map<Phase, List<Step>> steps = new EnumMap<>(Phase.class);
@@ -23,8 +32,26 @@ final class Draft {
     private final List<String> warnings = new ArrayList<>();
     private final List<String> kept = new ArrayList<>();
 
+    /** The existing tables whose policies or keys change for their tenants. */
+    private final Set<String> locked = new TreeSet<>();
+
     void add(Phase phase, Step step) {
         steps.computeIfAbsent(phase, _ -> new ArrayList<>()).add(step);
+    }
+
+    void lock(String table) {
+        locked.add(table);
+    }
+
+    /** For PostgreSQL, where the steps of a migration share one transaction. */
+    void lockTogether() {
+        if (locked.size() > 1) {
+            add(
+                    Phase.LOCK,
+                    Step.of(
+                            "lock " + String.join(", ", locked) + " together",
+                            JointLock.around(locked, "null")));
+        }
     }
 
     void leave(String change) {
@@ -46,6 +73,7 @@ final class Draft {
     /** Adds the draft of one table, without its steps if it has an obstacle. */
     void include(Draft table) {
         if (table.obstacles.isEmpty()) {
+            locked.addAll(table.locked);
             table.steps.forEach((phase, all) -> all.forEach(step -> add(phase, step)));
         }
         left.addAll(table.left);

@@ -51,6 +51,11 @@ record ForeignKeyDetails(
         return definition.name();
     }
 
+    /** Whether a declared key begins with the tenant; a record has no other of two columns. */
+    boolean hasTenant() {
+        return definition.columns().size() > 1;
+    }
+
     /** The SQL after the referenced columns. */
     String options() {
         return Stream.of(match, onDelete, onUpdate, deferral)

@@ -117,6 +117,9 @@ public final class Planner {
         } else {
             planTables(renames, planning, draft);
         }
+        if (catalog.dialect() == Dialect.POSTGRES && purpose == Purpose.MIGRATION) {
+            draft.lockTogether();
+        }
         return draft.proposal();
     }
 
@@ -220,7 +223,7 @@ public final class Planner {
         for (var details : wanted.indexes()) {
             var index = details.definition();
             var sql =
-                    planning.isReferenced(name, index)
+                    planning.mayBeReferenced(name, index)
                             ? ddl.createReferencedIndex(name, index)
                             : ddl.createIndex(name, index, false);
             draft.add(Phase.CHANGE, Step.of(Words.createIndex(name, index), sql));
@@ -228,7 +231,7 @@ public final class Planner {
         if (planning.dialect() != Dialect.SQLITE) {
             for (var key : wanted.foreignKeys()) {
                 var step = Step.of(Words.refer(name, key), ddl.addForeignKey(name, key));
-                draft.add(Phase.REFERENCE, step);
+                draft.add(key.hasTenant() ? Phase.TENANT_REFERENCE : Phase.REFERENCE, step);
             }
         }
     }

@@ -2,6 +2,7 @@ package io.doudou.data.schema;
 
 import io.doudou.data.Dialect;
 
+import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
@@ -52,6 +53,52 @@ record Planning(Catalog catalog, Purpose purpose, boolean allowDrop, List<Desire
                 .filter(key -> key.table().equalsIgnoreCase(table))
                 .anyMatch(
                         key -> index.isEquivalent(new IndexDefinition("", true, key.referenced())));
+    }
+
+    /** Whether it does, or one with the tenant may later. */
+    boolean mayBeReferenced(String table, IndexDefinition index) {
+        return isReferenced(table, index)
+                || (beginsWithTenant(table, index) && index.columns().equals(index.names()));
+    }
+
+    /** Whether it is a unique index of the tenant and one other column. */
+    boolean beginsWithTenant(String table, IndexDefinition index) {
+        return index.unique()
+                && index.columns().size() == 2
+                && tenantOf(table).filter(index.columns().getFirst()::equalsIgnoreCase).isPresent();
+    }
+
+    Optional<String> tenantOf(String table) {
+        return tables.stream()
+                .map(DesiredTable::record)
+                .filter(it -> it.name().equalsIgnoreCase(table))
+                .flatMap(it -> it.tenant().stream())
+                .map(RecordDescription.Column::name)
+                .findFirst();
+    }
+
+    /** Whether the table is changed by statements that do not block its writes. */
+    boolean isOnline(TableDetails stored) throws SQLException {
+        return (purpose == Purpose.MIGRATION || (purpose == Purpose.REVIEW && stored.hasRows()))
+                && catalog instanceof PostgresCatalog postgres
+                && !postgres.isPartitioned(stored.name());
+    }
+
+    /** Whether that holds for each table that refers to this one with its tenant. */
+    boolean areReferrersOnline(String table) throws SQLException {
+        for (var each : tables) {
+            if (each.details().foreignKeys().stream()
+                    .anyMatch(
+                            key ->
+                                    key.hasTenant()
+                                            && key.definition().table().equalsIgnoreCase(table))) {
+                var stored = catalog.inspect(each.details().name());
+                if (stored.isEmpty() || !isOnline(stored.get())) {
+                    return false;
+                }
+            }
+        }
+        return true;
     }
 
     private List<ForeignKeyDefinition> references() {

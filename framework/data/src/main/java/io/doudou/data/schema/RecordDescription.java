@@ -56,6 +56,11 @@ public record RecordDescription(
         return OwnedTables.merged(files.stream().map(RecordDescription::tables).toList());
     }
 
+    /** The column with the tenant, if the table has one. */
+    public Optional<Column> tenant() {
+        return columns.stream().filter(Column::tenant).findFirst();
+    }
+
     private static List<RecordDescription> tables(byte[] json) {
         var problems = new Problems();
         JsonCodec.Read<List<RecordDescription>> codec = DescriptionJson::read;
@@ -140,7 +145,20 @@ public record RecordDescription(
      * A foreign key column.
      *
      * @param options in SQL, such as {@code on delete cascade}
+     * @param tenant the other table's column that must equal this one's tenant; empty if none must
      */
     public record Reference(
-            String name, String column, String table, String referenced, String options) {}
+            String name,
+            String column,
+            String table,
+            String referenced,
+            String options,
+            String tenant) {
+
+        /** One that ignores tenants. */
+        public Reference(
+                String name, String column, String table, String referenced, String options) {
+            this(name, column, table, referenced, options, "");
+        }
+    }
 }

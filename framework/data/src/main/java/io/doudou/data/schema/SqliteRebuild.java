@@ -138,6 +138,13 @@ final class SqliteRebuild implements Alterations {
     }
 
     @Override
+    public void widenKey(List<String> key) {
+        reasons.add(Words.widenKey(table));
+        text.removePrimaryKey(found.key());
+        text.addConstraint("primary key (" + ddl.names(key) + ")");
+    }
+
+    @Override
     public void addIndex(IndexDefinition index, Optional<IndexDetails> replaced) {
         var create = ddl.createIndex(table, index, false);
         var words = Words.createIndex(table, index);
@@ -286,16 +293,19 @@ final class SqliteRebuild implements Alterations {
 
     /** Fails if a row violates the key, which SQLite does not check while the rows are copied. */
     private List<String> referenceCheck(ForeignKeyDefinition key) throws SQLException {
-        var column = ddl.names(key.columns());
+        // ForeignRows checks the tenant.
+        var column = SQLITE.quoted(key.columns().getLast());
         // A target that this plan creates has no rows.
         var orphans =
                 catalog.inspect(key.table())
-                                .flatMap(each -> each.column(key.referenced().getFirst()))
+                                .flatMap(each -> each.column(key.referenced().getLast()))
                                 .isEmpty()
                         ? ""
                         : " where %s not in (select %s from %s where %2$s is not null)"
                                 .formatted(
-                                        column, ddl.names(key.referenced()), ddl.name(key.table()));
+                                        column,
+                                        SQLITE.quoted(key.referenced().getLast()),
+                                        ddl.name(key.table()));
         return List.of(
                 "create temporary table doudou_orphans (value, constraint value_refers_to_no_row"
                         + " check (value is null))",

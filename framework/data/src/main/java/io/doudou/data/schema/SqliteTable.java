@@ -124,6 +124,10 @@ final class SqliteTable {
         remove("references", "foreign", names);
     }
 
+    void removePrimaryKey(List<String> names) {
+        remove("primary", "primary", names);
+    }
+
     void removeUnique(List<String> names) {
         remove("unique", "unique", names);
     }

@@ -3,6 +3,7 @@ package io.doudou.data.schema;
 import io.doudou.data.Dialect;
 
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,7 +43,9 @@ final class TableComparison {
             alterations.changeComment(wanted.comment());
         }
         wanted.indexes().forEach(index -> compareIndex(index.definition()));
-        wanted.foreignKeys().forEach(this::compareForeignKey);
+        for (var key : wanted.foreignKeys()) {
+            compareForeignKey(key);
+        }
         compareChecks();
         found.foreignKeys().forEach(this::dropUndeclared);
         found.checks().forEach(this::dropUndeclared);
@@ -56,16 +59,33 @@ final class TableComparison {
         columns.dropUndeclared();
     }
 
-    private void compareKey() {
+    private void compareKey() throws SQLException {
         var actual = String.join(", ", found.key());
         var desired = String.join(", ", wanted.key());
-        if (!sorted(found.key()).equals(sorted(wanted.key()))) {
+        if (gainsTenant()) {
+            if (sides.planning().allowDrop()) {
+                alterations.widenKey(wanted.key());
+            } else {
+                draft.refuse(
+                        "the primary key of %s lacks the tenant: run doudou ddl migration --allow-drop"
+                                .formatted(wanted.name()));
+            }
+        } else if (!sorted(found.key()).equals(sorted(wanted.key()))) {
             draft.refuse(
                     "the primary key of %s is (%s), and the record says (%s): change it by hand"
                             .formatted(wanted.name(), actual, desired));
         } else if (!actual.equalsIgnoreCase(desired)) {
             draft.keep("the order of the primary key of %s: (%s)".formatted(wanted.name(), actual));
         }
+    }
+
+    private boolean gainsTenant() {
+        var widened = new ArrayList<>(found.key());
+        var tenant = sides.planning().tenantOf(wanted.name());
+        tenant.ifPresent(widened::add);
+        return tenant.isPresent()
+                && !found.key().isEmpty()
+                && sorted(widened).equals(sorted(wanted.key()));
     }
 
     private static List<String> sorted(List<String> names) {
@@ -138,7 +158,10 @@ final class TableComparison {
         // MySQL creates an index for each foreign key.
         boolean isOfForeignKey =
                 found.foreignKeys().stream()
-                        .anyMatch(key -> key.definition().hasColumns(index.columns()));
+                        .anyMatch(
+                                key ->
+                                        key.definition().hasColumns(index.columns())
+                                                && !getsTenant(key));
         if (!isDeclared
                 && !isOfForeignKey
                 && sides.allows(Words.drop("index", old.name(), wanted.name()))) {
@@ -148,7 +171,7 @@ final class TableComparison {
         }
     }
 
-    private void compareForeignKey(ForeignKeyDetails key) {
+    private void compareForeignKey(ForeignKeyDetails key) throws SQLException {
         var declared = key.definition();
         var onColumn =
                 found.foreignKeys().stream()
@@ -173,9 +196,14 @@ final class TableComparison {
                             + columnsOf(old))) {
                 alterations.addForeignKey(key.keeping(old), Optional.of(old));
             }
-        } else if (columns.isLeft(declared.columns().getFirst())) {
+        } else if (declared.columns().stream().anyMatch(columns::isLeft)) {
             draft.leave(words);
         } else if (!(areInUse(declared.columns()) && sides.postpones(words))) {
+            if (key.hasTenant() && areInUse(declared.columns())) {
+                new ForeignRows(sides.planning(), found, declared)
+                        .check()
+                        .ifPresent(step -> draft.add(Draft.Phase.CHECK, step));
+            }
             alterations.addForeignKey(key, Optional.empty());
         }
     }
@@ -208,7 +236,8 @@ final class TableComparison {
             return;
         }
         boolean canBeDeclared =
-                names.size() == 1 && sides.planning().record(old.definition().table()).isPresent();
+                (names.size() == 1 || isOfTenants(old.definition()))
+                        && sides.planning().record(old.definition().table()).isPresent();
         boolean columnsStay = names.stream().allMatch(name -> wanted.column(name).isPresent());
         if (!canBeDeclared && columnsStay) {
             draft.keep(
@@ -217,6 +246,33 @@ final class TableComparison {
         } else if (sides.allows(Words.drop("foreign key", old.name(), wanted.name()))) {
             alterations.dropForeignKey(old);
         }
+    }
+
+    /** Whether a stored foreign key gives way to one with the tenant. */
+    private boolean getsTenant(ForeignKeyDetails old) {
+        var successors =
+                wanted.foreignKeys().stream()
+                        .filter(
+                                key ->
+                                        old.definition()
+                                                .hasColumns(
+                                                        List.of(
+                                                                key.definition()
+                                                                        .columns()
+                                                                        .getLast())))
+                        .toList();
+        return successors.size() == 1 && successors.getFirst().hasTenant();
+    }
+
+    /** A team's own key of this form has another name, and stays. SQLite reports no names. */
+    private boolean isOfTenants(ForeignKeyDefinition key) {
+        return key.columns().size() == 2
+                && sides.planning()
+                        .tenantOf(wanted.name())
+                        .filter(key.columns().getFirst()::equalsIgnoreCase)
+                        .isPresent()
+                && (key.name().endsWith("_tenant_fkey")
+                        || sides.planning().dialect() == Dialect.SQLITE);
     }
 
     private void compareChecks() throws SQLException {

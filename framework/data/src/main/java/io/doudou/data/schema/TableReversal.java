@@ -9,9 +9,11 @@ import io.doudou.data.schema.RecordDescription.Reference;
 
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -30,7 +32,11 @@ final class TableReversal {
     private final Set<String> notUpdated = new HashSet<>();
     private final List<String> notes = new ArrayList<>();
 
-    TableReversal(Catalog catalog, TableDetails table) {
+    /** The name of the tenant's column; empty if there is none. */
+    private final String tenant;
+
+    TableReversal(Catalog catalog, TableDetails table, String tenant) {
+        this.tenant = tenant;
         this.catalog = catalog;
         this.dialect = catalog.dialect();
         this.table = table;
@@ -99,7 +105,9 @@ final class TableReversal {
                 hasDigits ? type.size(1) : 0,
                 explicitType,
                 options(details, isGenerated),
-                details.definition().comment());
+                details.definition().comment(),
+                Optional.empty(),
+                details.name().equals(tenant));
     }
 
     private String kind(ColumnDetails column) throws SQLException {
@@ -268,17 +276,22 @@ final class TableReversal {
         var references = new ArrayList<Reference>();
         for (var details : table.foreignKeys()) {
             var key = details.definition();
-            if (key.columns().size() == 1) {
+            boolean hasTenant =
+                    key.columns().size() == 2 && key.columns().getFirst().equals(tenant);
+            if (key.columns().size() == 1 || hasTenant) {
                 references.add(
                         new Reference(
                                 // SQLite only numbers them.
                                 dialect == Dialect.SQLITE ? "" : key.name(),
-                                key.columns().getFirst(),
+                                key.columns().getLast(),
                                 key.table(),
-                                key.referenced().getFirst(),
-                                details.options().replaceAll(" ?on \\w+ no action", "").strip()));
+                                key.referenced().getLast(),
+                                details.options().replaceAll(" ?on \\w+ no action", "").strip(),
+                                hasTenant ? key.referenced().getFirst() : ""));
             }
         }
+        // Of two keys on a column, the one without the tenant has all the options.
+        references.sort(Comparator.comparing(Reference::tenant));
         return references;
     }
 

@@ -65,11 +65,16 @@ public final class Tables {
                         : Planning.Purpose.SOLE_STARTUP;
         Supplier<Proposal> update =
                 () -> database.jdbc(connection -> update(connection, descriptions, purpose));
-        boolean hasTenants =
+        var withTenants =
                 descriptions.stream()
-                        .flatMap(it -> it.columns().stream())
-                        .anyMatch(RecordDescription.Column::tenant);
-        var done = hasTenants ? Tenant.ALL.call(update::get) : update.get();
+                        .filter(it -> it.tenant().isPresent())
+                        .map(RecordDescription::name)
+                        .toList();
+        Proposal done =
+                withTenants.isEmpty()
+                        ? database.unchecked(() -> update.get())
+                        : Tenant.ALL.call(update::get);
+        Housekeeping.noteTenants(database, withTenants);
         done.steps().forEach(step -> LOG.log(Level.INFO, "database: {0}", step.change().words()));
         for (var left : done.left()) {
             LOG.log(Level.WARNING, "database: not done, because it could lose data: {0}", left);

@@ -33,6 +33,10 @@ final class Words {
                 + (before.isEmpty() ? "" : ", no longer " + before);
     }
 
+    static String widenKey(String table) {
+        return "add the tenant to the primary key of " + table;
+    }
+
     static String check(String table, CheckDefinition check) {
         return "check that in " + table + " " + check.condition();
     }

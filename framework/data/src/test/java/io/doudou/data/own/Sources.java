@@ -33,6 +33,9 @@ record Sources(List<String> problems, ClassLoader loader) {
             """
             import io.doudou.data.ChangedAt;
             import io.doudou.data.CreatedAt;
+            import io.doudou.data.Global;
+            import io.doudou.data.Shared;
+            import io.doudou.data.TenantId;
             import io.doudou.service.*;
             import jakarta.persistence.*;
             import jakarta.validation.constraints.*;

@@ -1,5 +1,6 @@
 package io.doudou.data.tenant;
 
+import io.doudou.data.Global;
 import io.doudou.data.TenantId;
 
 import jakarta.persistence.GeneratedValue;
@@ -14,7 +15,7 @@ import java.util.List;
 /** An owner whose children have no component for the tenant. */
 @Table
 public record Cart(
-        @Id long id,
+        @Id @Global long id,
         @TenantId @Nullable String tenant,
         String text,
         @OneToMany List<Item> items,

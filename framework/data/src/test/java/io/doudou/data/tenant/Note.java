@@ -2,6 +2,7 @@ package io.doudou.data.tenant;
 
 import io.doudou.data.ChangedBy;
 import io.doudou.data.CreatedBy;
+import io.doudou.data.Global;
 import io.doudou.data.TenantId;
 
 import jakarta.persistence.Column;
@@ -13,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /** A plain row. Its text begins with the tenant that wrote it. */
 @Table
 public record Note(
-        @Id long id,
+        @Id @Global long id,
         @TenantId @Nullable String tenant,
         @Column(unique = true) String code,
         String text,

@@ -72,7 +72,7 @@ abstract class TenantsContract {
         database =
                 Database.of(
                         Settings.none()
-                                .with(DatabaseOptions.URL, Databases.create(dialect))
+                                .with(DatabaseOptions.URL, Databases.forTenants(dialect))
                                 .with(DatabaseOptions.CONNECTIONS_MAX, 3));
         Tables.update(database, Note.class, Cart.class, Stock.class);
         notes = NoteDao.of(database);
@@ -218,6 +218,7 @@ abstract class TenantsContract {
                 .withMessageContaining("leading zeros");
     }
 
+    @SuppressWarnings("deprecation") // seekBefore
     @Test
     void whatJooqCannotLimitIsRejected() {
         var jooq = database.jooq();
@@ -228,6 +229,7 @@ abstract class TenantsContract {
                         jooq.insertInto(NOTE).set(NOTE.ID, 2L),
                         jooq.insertInto(alias).set(alias.ID, 2L),
                         jooq.truncate(NOTE),
+                        jooq.selectFrom(NOTE).orderBy(NOTE.ID).seekBefore(1L).limit(1),
                         jooq.update(NOTE).set(NOTE.TENANT, "ACME"),
                         jooq.update(NOTE).set(DSL.field(DSL.name("tenant")), "ACME"),
                         jooq.mergeInto(NOTE)
@@ -323,6 +325,66 @@ abstract class TenantsContract {
                     }
                 });
         assertThat(OTHER.call(() -> notes.get(1L)).map(Note::text)).contains("secret");
+    }
+
+    @Test
+    void aFailingTaskHoldsUpOnlyItsOwnTenant() {
+        var done = new ConcurrentLinkedQueue<String>();
+        try (var broker = Broker.inMemory(Ticker.system(), new Random(SEED));
+                var outbox = Outbox.of(database, broker)) {
+            outbox.subscribe(
+                    "bills",
+                    delivery -> {
+                        if (delivery.message().text().equals("first") && done.isEmpty()) {
+                            throw new IllegalStateException("not before the other tenant's");
+                        }
+                        done.add(delivery.message().text());
+                    },
+                    SubscriptionOptions.queue("workers"));
+            database.transaction(
+                    () -> {
+                        ACME.run(
+                                () ->
+                                        outbox.publish(
+                                                "bills",
+                                                Message.of("first").with(Message.KEY, "INV-1")));
+                        ACME.run(
+                                () ->
+                                        outbox.publish(
+                                                "bills",
+                                                Message.of("second").with(Message.KEY, "INV-1")));
+                        Tenant.of("bolt")
+                                .run(
+                                        () ->
+                                                outbox.publish(
+                                                        "bills",
+                                                        Message.of("other")
+                                                                .with(Message.KEY, "INV-1")));
+                    });
+            eventually(() -> done.size() == 3);
+        }
+        assertThat(done).containsExactly("other", "first", "second");
+    }
+
+    @Test
+    void anEventFollowsThoseOfItsKeyThatWaitFromBeforeTenants() {
+        try (var broker = Broker.inMemory(Ticker.system(), new Random(SEED));
+                var outbox = Outbox.of(database, broker)) {
+            var event = Message.of("bill").with(Message.KEY, "INV-1");
+            outbox.publish("other", event);
+            database.transaction(
+                    () -> {
+                        outbox.publish("bills", event);
+                        ACME.run(() -> outbox.publish("bills", event));
+                        assertThat(
+                                        database.jooq()
+                                                .fetch(
+                                                        "select event_key from doudou_outbox where"
+                                                                + " topic = 'bills'")
+                                                .getValues(0, String.class))
+                                .containsExactly("INV-1", "INV-1");
+                    });
+        }
     }
 
     @Test

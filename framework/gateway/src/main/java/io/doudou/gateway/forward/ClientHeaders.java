@@ -1,5 +1,6 @@
 package io.doudou.gateway.forward;
 
+import io.doudou.call.Attribution;
 import io.doudou.call.HeaderList;
 import io.doudou.codec.layout.Layout;
 import io.doudou.fault.Fault;
@@ -91,7 +92,7 @@ record ClientHeaders(AddressRanges trusted, Set<String> proxyBaggage, Warnings w
         // Backwards, because removing a name moves the later ones.
         for (int i = headers.count() - 1; i >= 0; i = Math.min(i, headers.count()) - 1) {
             var name = headers.name(i);
-            if ((NEVER.has(name) && !name.equalsIgnoreCase(Layout.HEADER))
+            if ((NEVER.has(name) && !isJudgedByService(name))
                     || (OF_PROXIES.has(name) && !isBelieved(name, peer))) {
                 headers.remove(name);
             } else if (OF_LOGIN_PROXIES.has(name) && !isBelieved(name, peer)) {
@@ -117,6 +118,15 @@ record ClientHeaders(AddressRanges trusted, Set<String> proxyBaggage, Warnings w
             // HTTP/2 sends them one by one, and HTTP/1.1 allows one header (RFC 9113, 8.2.3).
             headers.set(HeaderNames.COOKIE, String.join("; ", headers.all(HeaderNames.COOKIE)));
         }
+    }
+
+    /**
+     * A service believes a tenant only with credentials that may name it, and the gateway adds
+     * none.
+     */
+    private static boolean isJudgedByService(String name) {
+        return name.equalsIgnoreCase(Layout.HEADER)
+                || name.equalsIgnoreCase(Attribution.TENANT_HEADER);
     }
 
     private Map<String, String> believedBaggage(HeaderList headers, String peer) {

@@ -13,6 +13,7 @@ import io.doudou.http.Request;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Surface;
+import io.doudou.http.TenantCheck;
 import io.doudou.http.filter.RateLimit;
 import io.doudou.option.Settings;
 import io.doudou.time.Ticker;
@@ -46,6 +47,7 @@ public final class Admission {
     private final CallerTenants tenants;
     private final @Nullable ServiceCallers services;
     private final String challenge;
+    private final PrivateResponses privateResponses;
     private final LongAdder unauthenticated = new LongAdder();
     private final LongAdder denied = new LongAdder();
     private final LongAdder tooMany = new LongAdder();
@@ -88,6 +90,7 @@ public final class Admission {
         this.authenticators = List.copyOf(authenticators);
         this.limits = limits;
         this.ticker = ticker;
+        this.privateResponses = PrivateResponses.varyingBy(keysIn("header"));
         var challenges =
                 authenticators.stream()
                         .flatMap(each -> each.scheme().stream())
@@ -142,6 +145,14 @@ public final class Admission {
                 limits.current().isNone()
                         ? admit(route, access, request, next)
                         : limited(route, access, request, next, refusals);
+    }
+
+    /** The handler of admitted requests, whose filters may choose only a granted tenant. */
+    Handler grantingTenants(Route route, Handler handler) {
+        return route.access().orElse(Access.ANYONE).equals(Access.ANYONE)
+                ? TenantCheck.open(handler)
+                : request ->
+                        TenantCheck.granting(tenants.granted(request, services), handler, request);
     }
 
     private Response limited(
@@ -216,8 +227,10 @@ public final class Admission {
             return redirectToLogin(refusal, request);
         }
         AdmittedCaller.record(caller, request);
-        return tenants.scope(scope, caller, request, services)
-                .call(() -> handle(route, request, next, caller.expiry()));
+        var response =
+                tenants.scope(scope, caller, access, request, services)
+                        .call(() -> handle(route, request, next, caller.expiry()));
+        return caller.isKnown() ? privateResponses.of(response) : response;
     }
 
     private Caller programOrRefusal(Caller caller, Access access, Request request) {

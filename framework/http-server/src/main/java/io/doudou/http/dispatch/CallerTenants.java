@@ -3,20 +3,23 @@ package io.doudou.http.dispatch;
 import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
+import io.doudou.call.Tenant;
 import io.doudou.fault.Fault;
 import io.doudou.http.Access;
 import io.doudou.http.AccessOptions;
-import io.doudou.http.Handler;
 import io.doudou.http.Request;
-import io.doudou.http.Route;
+import io.doudou.http.TenantCheck;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Objects;
+import java.util.function.Predicate;
+
 /**
- * Decides the tenant of a request. A caller's own tenant always wins. Otherwise only code in this
- * process, or a program that has proved who it is, can name one.
+ * Decides the tenant of a request. A caller's own tenant always wins. Otherwise only a program that
+ * has proved who it is can name one, and for a public method any code in this process.
  *
  * @param claim has the id of a caller's tenant; empty if none does
  * @param role that of programs which may name any tenant; empty if there is none
@@ -38,17 +41,32 @@ record CallerTenants(String claim, String role, boolean isActorSent) {
      * @throws Fault 403 if the claim is no id, or the request names another tenant
      */
     CallScope scope(
-            CallScope outer, Caller admitted, Request request, @Nullable ServiceCallers services) {
+            CallScope outer,
+            Caller admitted,
+            Access access,
+            Request request,
+            @Nullable ServiceCallers services) {
         var caller = withClaimed(admitted);
         var chosen = Attribution.of(outer).sentTenant();
         var sent =
                 request.headers().first(Attribution.TENANT_HEADER).flatMap(Attribution::tenantIn);
         var own = caller.tenant();
         if (own.isPresent() && !chosen.or(() -> sent).orElse(own.get()).equals(own.get())) {
-            throw denied();
+            throw TenantCheck.denied();
         }
         var tenant =
-                own.or(() -> chosen)
+                own.or(
+                                () ->
+                                        chosen.filter(
+                                                _ ->
+                                                        access.equals(Access.ANYONE)
+                                                                || outer.caller()
+                                                                        .equals(Caller.PROGRAM)
+                                                                || outer.caller()
+                                                                        .tenant()
+                                                                        .equals(chosen)
+                                                                || isProgram(
+                                                                        caller, request, services)))
                         .or(() -> sent.filter(_ -> isProgram(caller, request, services)));
         var scope = outer.with(caller);
         return Attribution.of(scope)
@@ -57,27 +75,15 @@ record CallerTenants(String claim, String role, boolean isActorSent) {
                 .in(scope);
     }
 
-    /**
-     * The handler behind a program's filters, which run after {@link #scope}. They may choose any
-     * tenant for a public route, but none other than the caller's for the rest.
-     */
-    static Handler behindFilters(Route route, Handler handler) {
-        if (route.access().orElse(Access.ANYONE).equals(Access.ANYONE)) {
-            return handler;
-        }
-        return request -> {
-            var scope = CallScope.current();
-            var own = scope.caller().tenant();
-            var chosen = Attribution.of(scope).sentTenant();
-            if (own.isPresent() && chosen.isPresent() && !own.equals(chosen)) {
-                throw denied();
-            }
-            return handler.handle(request);
-        };
-    }
-
-    private static Fault denied() {
-        return new Fault(403, "tenant.denied", "The caller belongs to another tenant.");
+    /** The tenants that filters may choose for the request that was just admitted. */
+    Predicate<Tenant> granted(Request request, @Nullable ServiceCallers services) {
+        var scope = CallScope.current();
+        var caller = scope.caller();
+        return tenant ->
+                Objects.equals(tenant, Attribution.of(scope).tenant())
+                        || (caller.tenant().isEmpty()
+                                && (caller.equals(Caller.PROGRAM)
+                                        || isProgram(caller, request, services)));
     }
 
     private Caller withClaimed(Caller caller) {
@@ -99,6 +105,8 @@ record CallerTenants(String claim, String role, boolean isActorSent) {
 
     private boolean isProgram(Caller caller, Request request, @Nullable ServiceCallers services) {
         return (!role.isEmpty() && caller.hasRole(role))
-                || (services != null && services.signer(request).isPresent());
+                || (services != null
+                        && (services.isOfProgram(caller.name())
+                                || services.signer(request).isPresent()));
     }
 }

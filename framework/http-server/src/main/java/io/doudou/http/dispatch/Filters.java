@@ -125,8 +125,8 @@ public final class Filters {
 
     /** Adds the filters of the program. */
     private Handler withinOwn(Route route, List<Filter> inner, Handler innermost) {
-        var checked = inner.isEmpty() ? innermost : CallerTenants.behindFilters(route, innermost);
-        var inside = decompressed(route, BinaryBodies.around(route, around(inner, checked)));
+
+        var inside = decompressed(route, BinaryBodies.around(route, around(inner, innermost)));
         return route.isOnce() ? ArrivedKey.around(inside) : inside;
     }
 
@@ -135,7 +135,10 @@ public final class Filters {
         for (var filter : around.outer()) {
             outer.add(filter.apply(route));
         }
-        var handler = around(List.of(shedding(route), admission(route)), inside);
+        var handler =
+                around(
+                        List.of(shedding(route), admission(route)),
+                        around.admission().grantingTenants(route, inside));
         return around(outer, around(standard, catchingFailures(route, handler, this::instance)));
     }
 

@@ -61,7 +61,7 @@ public record ServiceCallers(ServiceIdentities identities, Set<String> services)
                 : caller;
     }
 
-    private boolean isOfProgram(String name) {
+    boolean isOfProgram(String name) {
         return name.startsWith(ServiceIdentities.ROLE)
                 && identities.knows(name.substring(ServiceIdentities.ROLE.length()));
     }

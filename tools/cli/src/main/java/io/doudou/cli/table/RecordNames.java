@@ -4,6 +4,7 @@ import io.doudou.cli.project.Names;
 import io.doudou.data.schema.RecordDescription;
 import io.doudou.data.schema.RecordDescription.Column;
 
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -29,7 +30,7 @@ public final class RecordNames {
                     "Big(Decimal|Integer)|Boolean|Byte|CheckConstraint|Column|Double|Float"
                         + "|ForeignKey|GeneratedValue|Id|Index|Instant|Integer|JoinColumn|Key|Lob"
                         + "|Local(Date|Time|DateTime)|Long|ManyToOne|Nullable|Object|Override|Short"
-                        + "|String|SuppressWarnings|Table|UUID");
+                        + "|String|SuppressWarnings|Table|TenantId|Global|UUID");
 
     private final String packageName;
     private final String prefix;
@@ -128,7 +129,11 @@ public final class RecordNames {
     }
 
     private static Target target(String record, RecordDescription table) {
-        var key = table.columns().stream().filter(Column::key).map(Column::name).findFirst();
+        var key =
+                table.columns().stream()
+                        .filter(Column::key)
+                        .min(Comparator.comparing(Column::tenant))
+                        .map(Column::name);
         return new Target(record, key.orElse(""));
     }
 }

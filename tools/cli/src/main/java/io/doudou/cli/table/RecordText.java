@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import javax.lang.model.SourceVersion;
 
@@ -204,6 +205,11 @@ public final class RecordText {
         if (column.generated() || isRandomKey(column)) {
             parts.add(annotation("GeneratedValue", List.of()));
         }
+        if (column.tenant()) {
+            parts.add("@" + simple("io.doudou.data.TenantId"));
+        } else if (isGlobal(column)) {
+            parts.add("@" + simple("io.doudou.data.Global"));
+        }
         reference(column).ifPresent(parts::add);
         if (column.kind().equals("STRING") && column.length() == 0 && column.type().isEmpty()) {
             parts.add(annotation("Lob", List.of()));
@@ -223,6 +229,31 @@ public final class RecordText {
         }
         parts.add(nameOf(column));
         return String.join(" ", parts);
+    }
+
+    /** Whether it begins a natural or unique key that spans all tenants. */
+    private boolean isGlobal(RecordDescription.Column column) {
+        var key =
+                table.columns().stream()
+                        .filter(it -> it.key() && !column.generated())
+                        .map(RecordDescription.Column::name)
+                        .toList();
+        var unique =
+                table.indexes().stream()
+                        .filter(IndexDefinition::unique)
+                        .map(IndexDefinition::columns);
+        return table.tenant().isPresent()
+                && Stream.concat(Stream.of(key), unique)
+                        .anyMatch(
+                                it ->
+                                        it.indexOf(column.name()) == 0
+                                                && it.stream().noneMatch(this::isOfOneTenant));
+    }
+
+    private boolean isOfOneTenant(String column) {
+        return table.tenant().orElseThrow().name().equals(column)
+                || table.references().stream()
+                        .anyMatch(it -> it.column().equals(column) && !it.tenant().isEmpty());
     }
 
     /** The DAO makes such a key if a record has none, and the default stays for other programs. */

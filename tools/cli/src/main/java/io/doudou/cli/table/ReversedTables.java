@@ -10,6 +10,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -30,6 +31,13 @@ public record ReversedTables(List<ReversedTable> tables, List<String> refusals) 
     /** Reads the selected tables. A table that cannot be read does not stop the others. */
     public static ReversedTables read(Connection connection, Predicate<String> isSelected)
             throws SQLException {
+        return read(connection, isSelected, Set.of());
+    }
+
+    /** The same in a project whose records have their tenants in columns of these names. */
+    public static ReversedTables read(
+            Connection connection, Predicate<String> isSelected, Set<String> tenants)
+            throws SQLException {
         var catalog = Catalog.of(connection);
         var tables = new ArrayList<ReversedTable>();
         var refusals = new ArrayList<String>();
@@ -42,7 +50,7 @@ public record ReversedTables(List<ReversedTable> tables, List<String> refusals) 
                 continue;
             }
             try {
-                var table = new Describer(catalog).reverse(name);
+                var table = new Describer(catalog).reverse(name, tenants);
                 obstacle(table.description().columns())
                         .ifPresentOrElse(
                                 reason -> refusals.add(refusal(name, reason)),

@@ -26,6 +26,13 @@ import java.util.stream.Collectors;
 /** Copies tables between two databases of one kind, in one transaction and from one snapshot. */
 public final class RowCopy {
 
+    /**
+     * The role of the project's own PostgreSQL may become its superuser, which sees all tenants.
+     */
+    private static final String AS_LOCAL_SUPERUSER =
+            "select set_config('role', rolname, true) from pg_roles where current_user = 'doudou'"
+                    + " and rolname = 'postgres' and rolsuper and pg_has_role(oid, 'member')";
+
     private static final int BATCH = 1000;
 
     private final Connection from;
@@ -91,8 +98,12 @@ public final class RowCopy {
         long rows = 0;
         try {
             if (dialect == Dialect.POSTGRES) {
+                execute(from, AS_LOCAL_SUPERUSER);
                 // A policy then refuses the query, instead of hiding rows.
                 execute(from, "set local row_security = off");
+            }
+            if (Catalog.of(to).dialect() == Dialect.POSTGRES) {
+                execute(to, AS_LOCAL_SUPERUSER);
             }
             for (var table : tables) {
                 rows += copy(table);

@@ -182,6 +182,29 @@ class RecordsOfTablesTest {
                 check (a > 0), unique (h), unique (b, o))
             """;
 
+    @Test
+    @Tag("system")
+    void theTenantsOfPostgresComeBackWithTheirKeys() throws SQLException {
+        var guard =
+                "create policy doudou_tenant_only on %1$s as restrictive using (org = 'a'); alter"
+                        + " table %1$s enable row level security, force row level security";
+        try (var server = DatabaseServer.postgres()) {
+            var records =
+                    check(
+                            server.newDatabase(),
+                            "create table meter (org text, code text, primary key (org, code))",
+                            "create table reading (id int primary key, org text not null, meter"
+                                    + " text, unique (org, id), foreign key (org, meter) references"
+                                    + " meter)",
+                            guard.formatted("meter"),
+                            guard.formatted("reading"));
+
+            assertThat(records.getFirst()).contains("@Id @TenantId");
+            assertThat(records.getLast())
+                    .contains("@Id @Global int id", "@TenantId", "Meter.class");
+        }
+    }
+
     private static final String H2 =
             """
             create table "select" (

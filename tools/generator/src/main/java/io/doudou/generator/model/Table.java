@@ -198,13 +198,22 @@ public record Table(
         }
     }
 
-    /** Indexes and constraints. */
-    public record Rules(List<Index> indexes, List<ForeignKey> foreignKeys, List<Check> checks) {
+    /**
+     * Indexes and constraints.
+     *
+     * @param global the columns whose keys span all tenants
+     */
+    public record Rules(
+            List<Index> indexes,
+            List<ForeignKey> foreignKeys,
+            List<Check> checks,
+            Set<String> global) {
 
         public Rules {
             indexes = List.copyOf(indexes);
             foreignKeys = List.copyOf(foreignKeys);
             checks = List.copyOf(checks);
+            global = Set.copyOf(global);
         }
     }
 
@@ -226,9 +235,22 @@ public record Table(
      *
      * @param name empty if unnamed
      * @param options such as {@code on delete cascade}
+     * @param tenant the other table's column that must equal this one's tenant; empty if none must
      */
     public record ForeignKey(
-            String name, String column, String table, String referenced, String options) {}
+            String name,
+            String column,
+            String table,
+            String referenced,
+            String options,
+            String tenant) {
+
+        /** One that ignores tenants. */
+        public ForeignKey(
+                String name, String column, String table, String referenced, String options) {
+            this(name, column, table, referenced, options, "");
+        }
+    }
 
     /**
      * A check constraint.

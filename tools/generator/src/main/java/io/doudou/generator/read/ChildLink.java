@@ -229,7 +229,7 @@ record ChildLink(
         if (references.stream().noneMatch(each -> each.column().equals(column))) {
             references.add(reference(column, isDeclared));
         }
-        return new Table.Rules(indexes, references, child.rules().checks());
+        return new Table.Rules(indexes, references, child.rules().checks(), child.rules().global());
     }
 
     private static boolean beginsWith(Table.Index index, String column) {

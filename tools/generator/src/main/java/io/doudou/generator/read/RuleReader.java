@@ -6,9 +6,12 @@ import io.doudou.generator.model.Table;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 import javax.lang.model.element.AnnotationMirror;
@@ -33,6 +36,9 @@ final class RuleReader {
     private final List<Table.Check> checks = new ArrayList<>();
     private final Map<String, String> componentsByColumn = new HashMap<>();
 
+    private final Set<String> global = new HashSet<>();
+    private final Map<String, TypeElement> targets = new HashMap<>();
+
     RuleReader(ReaderContext context) {
         this.context = context;
     }
@@ -49,6 +55,9 @@ final class RuleReader {
     /** Collects the indexes and constraints declared on one component. */
     void add(String column, ColumnAttributes attributes, Element field, Site here) {
         componentsByColumn.put(column, field.getSimpleName().toString());
+        if (Annotations.has(field, "io.doudou.data.Global")) {
+            global.add(column);
+        }
         if (attributes.isUnique()) {
             indexes.add(new Table.Index("", true, List.of(column)));
         }
@@ -80,6 +89,7 @@ final class RuleReader {
                 options = (String) Annotations.value(key, "options");
             }
             var referenced = join.map(each -> referenced(each, record, here)).orElse("");
+            targets.put(tableName(record), record);
             foreignKeys.add(
                     new Table.ForeignKey(
                             name,
@@ -142,7 +152,9 @@ final class RuleReader {
     private String keyOf(TypeElement record) {
         return ElementFilter.fieldsIn(record.getEnclosedElements()).stream()
                 .filter(field -> Annotations.has(field, TableReader.PERSISTENCE + "Id"))
-                .findFirst()
+                .min(
+                        Comparator.comparing(
+                                field -> Annotations.has(field, "io.doudou.data.TenantId")))
                 .map(field -> ColumnAttributes.of(field).nameOf(field))
                 .orElse("id");
     }
@@ -150,31 +162,27 @@ final class RuleReader {
     /** Returns all indexes and constraints of the table. */
     Table.Rules of(TypeElement record) {
         Annotations.find(record, TABLE).ifPresent(this::addRules);
-        return new Table.Rules(indexes, foreignKeys, checks);
+        return new Table.Rules(indexes, foreignKeys, checks, global);
     }
 
     /**
      * The same for a table with tenants, each of which has the values of a unique column for
      * itself.
      */
-    Table.Rules of(TypeElement record, Table.Column tenant, List<Table.Part> parts) {
+    Table.Rules of(TypeElement record, Table.Column tenant) {
         var name = tenant.name();
         indexes.replaceAll(
                 it ->
-                        it.columns().contains(name)
+                        it.columns().contains(name) || global.containsAll(it.columns())
                                 ? it
                                 : new Table.Index(
                                         "", true, List.of(name, it.columns().getFirst())));
-        var declared = of(record).indexes();
-        boolean beginsKey =
-                Table.columns(parts)
-                        .filter(it -> it.is(Table.Trait.KEY))
-                        .limit(1)
-                        .anyMatch(tenant::equals);
-        if (!beginsKey && declared.stream().noneMatch(it -> it.columns().indexOf(name) == 0)) {
-            indexes.add(new Table.Index("", false, List.of(name)));
-        }
-        return new Table.Rules(indexes, foreignKeys, checks);
+        return of(record);
+    }
+
+    /** The records that foreign keys refer to, by their tables. */
+    Map<String, TypeElement> targets() {
+        return targets;
     }
 
     private void addRules(AnnotationMirror table) {

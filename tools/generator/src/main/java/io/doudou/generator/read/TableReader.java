@@ -14,11 +14,14 @@ import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.model.UniqueNames;
 import io.doudou.generator.read.ChildrenReader.Owner;
+import io.doudou.release.StricterRule;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -94,7 +97,52 @@ public final class TableReader extends ModelReader {
         if (table.key().isEmpty()) {
             reading.reportError(site, "a table needs a key: annotate its component with @Id");
         }
-        return table;
+        var targets = targets();
+        checkShared(type, table, targets, site);
+        return new TenantKeys(reading, site, targets).of(table);
+    }
+
+    /** The tables that this one and its children refer to, by name. */
+    private Map<String, Table> targets() {
+        var targets = new HashMap<String, Table>();
+        rules.targets().forEach((name, record) -> targets.put(name, outline(record)));
+        ownedReaders.forEach(reader -> targets.putAll(reader.targets()));
+        return targets;
+    }
+
+    /** Another table without its children; its own reader reports its problems. */
+    private Table outline(TypeElement record) {
+        var reader = new TableReader(reading.elements(), reading.options(), reading.sources());
+        reader.declarations.converters().begin(record);
+        var parts = reader.parts(record, Site.of(record));
+        var name = JavaNames.of(record);
+        return new Table(
+                name,
+                rules.tableName(record),
+                "",
+                parts,
+                reader.rules.of(record),
+                reader.contract(name, record, "", List.of(), Set.of()));
+    }
+
+    private void checkShared(TypeElement type, Table table, Map<String, Table> targets, Site site) {
+        boolean isShared = Annotations.has(type, SharedTables.SHARED);
+        if (isShared && table.tenant().isPresent()) {
+            reading.reportError(
+                    site, "a table has tenants or is shared: drop @Shared or @TenantId");
+        } else if (!isShared && table.tenant().isEmpty()) {
+            targets.values().stream()
+                    .filter(it -> it.tenant().isPresent())
+                    .map(Table::name)
+                    .sorted()
+                    .findFirst()
+                    .ifPresent(
+                            other ->
+                                    reading.report(
+                                            StricterRule.CLOSED_TENANTS,
+                                            site,
+                                            SharedTables.undeclared(table.name(), other)));
+        }
     }
 
     /** Reads the record of a list's elements, which needs neither {@code @Table} nor a key. */
@@ -122,7 +170,7 @@ public final class TableReader extends ModelReader {
                 self.table(),
                 comment(type),
                 parts,
-                tenant.map(it -> rules.of(type, it, parts)).orElseGet(() -> rules.of(type)),
+                tenant.map(it -> rules.of(type, it)).orElseGet(() -> rules.of(type)),
                 contract(self.generated(), type, "", jsonColumnMethods, Set.of()));
     }
 

@@ -75,8 +75,10 @@ public final class SectionReader {
     }
 
     /** The sections of a table and of the tables of its children. */
-    public static List<Described> readWithChildren(Table table) {
-        var own = new SectionReader(table.contract()).row(table, Map.of());
+    public static List<Described> readWithChildren(Table table, String scope) {
+        var own =
+                new SectionReader(table.contract())
+                        .row(table, new Attributes().add(Attribute.ENCODING, scope).map());
         return Stream.concat(Stream.of(own), childrenOf(table)).toList();
     }
 

@@ -119,7 +119,8 @@ public final class TableDocument {
                 .put("column", key.column())
                 .put("table", key.table())
                 .put("referenced", key.referenced())
-                .putIfNotEmpty("options", key.options());
+                .putIfNotEmpty("options", key.options())
+                .putIfNotEmpty("tenant", key.tenant());
     }
 
     private static Json check(Table.Check check) {

@@ -9,6 +9,7 @@ import com.palantir.javapoet.TypeSpec;
 
 import io.doudou.generator.model.Table;
 
+import java.util.HashSet;
 import java.util.Optional;
 
 import javax.lang.model.element.Modifier;
@@ -60,9 +61,18 @@ final class TableWriter {
                 .flatMap(index -> columnNames(index).stream())
                 .distinct()
                 .forEach(columns -> constructor.addStatement("declareUnique($L)", columns));
+        var declared = new HashSet<String>();
         for (var key : table.rules().foreignKeys()) {
-            constructor.addStatement(
-                    "declareReference($S, $S, $S)", key.column(), key.table(), key.referenced());
+            // With two keys on one column, jOOQ's onKey() could not choose.
+            if (!declared.add(key.column())) {
+                continue;
+            }
+            var arguments = CodeBlock.of("$S, $S, $S", key.column(), key.table(), key.referenced());
+            if (key.tenant().isEmpty()) {
+                constructor.addStatement("declareReference($L)", arguments);
+            } else {
+                constructor.addStatement("declareReference($L, $S)", arguments, key.tenant());
+            }
         }
         return constructor.build();
     }

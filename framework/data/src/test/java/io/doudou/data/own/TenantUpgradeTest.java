@@ -1,0 +1,267 @@
+package io.doudou.data.own;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.doudou.call.Tenant;
+import io.doudou.contract.Changes;
+import io.doudou.contract.Contract;
+import io.doudou.data.ConstraintViolated;
+import io.doudou.data.Database;
+import io.doudou.data.Databases;
+import io.doudou.data.Dialect;
+import io.doudou.data.schema.Catalog;
+import io.doudou.data.schema.Planner;
+import io.doudou.data.schema.RecordDescription;
+import io.doudou.data.schema.Step;
+import io.doudou.data.schema.Tables;
+import io.doudou.data.sql.Jdbc;
+import io.doudou.health.warm.StartCheck;
+import io.doudou.testkit.LogLines;
+
+import org.flywaydb.core.Flyway;
+import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.DriverManager;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Tables of 0.5.0 with rows get the keys and policies of 0.6.0, while a node of those defaults
+ * writes.
+ */
+class TenantUpgradeTest {
+
+    private static final Tenant ACME = Tenant.of("acme");
+    private static final Tenant BOLT = Tenant.of("bolt");
+    private static final List<String> RECORDS = List.of("Customer", "Meter", "Invoice");
+    private static final Sources OLD = compile("0.5.0", "");
+    private static final Sources NEW = compile("0.6.0", "@Id");
+
+    private static final String OLD_POLICY =
+            """
+            drop policy doudou_tenant_only on %1$s;
+            alter policy doudou_tenant on %1$s using (
+                case (select current_setting(case when current_setting('doudou.tenant', true) <> ''
+                    then 'doudou.tenant' else 'doudou.tenant_is_missing' end))
+                when org::text then true when '*' then true else false end)
+            """;
+
+    @TempDir private Path folder;
+
+    private static Sources compile(String defaults, String onTenantOfMeter) {
+        return Sources.compile(
+                false,
+                Map.of(
+                        "saas.Customer",
+                        "@Table public record Customer(@Id @GeneratedValue long id,"
+                                + " @TenantId String org) {}",
+                        "saas.Meter",
+                        "@Table public record Meter(@Id String code, %s @TenantId String org) {}"
+                                .formatted(onTenantOfMeter),
+                        "saas.Invoice",
+                        """
+                        @Table(uniqueConstraints = @UniqueConstraint(columnNames = "serial"))
+                        public record Invoice(@Id @GeneratedValue long id, @TenantId String org, int serial,
+                            @ManyToOne(targetEntity = Customer.class) long customerId,
+                            @ManyToOne(targetEntity = Meter.class) String meter) {}
+                        """),
+                "-Adoudou.defaults=" + defaults);
+    }
+
+    @Test
+    void theCompilerWarnsTheOldProjectOfEachKey() {
+        assertThat(OLD.problems()).hasSize(4).allMatch(it -> it.startsWith("WARNING"));
+        assertThat(NEW.problems()).isEmpty();
+        assertThat(compile("0.6.0", "").problems())
+                .singleElement()
+                .asString()
+                .contains("ERROR", "write @Id on org");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0.5.0, WARNING, false", "0.6.0, ERROR, false", "0.6.0, ERROR, true"})
+    void eachTableHasTenantsOrIsShared(String defaults, String kind, boolean isEclipse) {
+        var files =
+                Map.of(
+                        "saas.Login",
+                                "@Table public record Login(@Id @Global String mail, @TenantId"
+                                        + " String org) {}",
+                        "saas.Country", "@Shared @Table public record Country(@Id String code) {}",
+                        "other.Forgotten", "@Table public record Forgotten(@Id long id) {}");
+
+        assertThat(Sources.compile(isEclipse, files, "-Adoudou.defaults=" + defaults).problems())
+                .singleElement()
+                .asString()
+                .contains(kind, "rows of Forgotten");
+    }
+
+    @Test
+    void theContractNoticesARemovedTenantAndAcceptsTheFileOfTheOldProject() throws Exception {
+        var open =
+                Sources.compile(
+                        false,
+                        Map.of(
+                                "saas.Customer",
+                                "@Table public record Customer(@Id @GeneratedValue long id, String"
+                                        + " org) {}"),
+                        "-Adoudou.defaults=0.6.0");
+
+        assertThat(Changes.of(contract(OLD), contract(NEW), LocalDate.EPOCH).refused()).isEmpty();
+        assertThat(Changes.of(contract(NEW), contract(open), LocalDate.EPOCH).refused())
+                .singleElement()
+                .asString()
+                .contains("changed its @TenantId");
+    }
+
+    private static Contract contract(Sources sources) throws Exception {
+        return Contract.parse(sources.resource("META-INF/doudou/contracts/saas.Customer"));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"H2", "SQLITE"})
+    void anEmbeddedDatabaseIsMigrated(Dialect dialect) throws Exception {
+        upgrade(dialect, 0);
+    }
+
+    @Tag("system")
+    @ParameterizedTest
+    @EnumSource(names = {"MARIADB", "MYSQL", "POSTGRES"})
+    void aServerIsMigratedWhileItServes(Dialect dialect) throws Exception {
+        upgrade(dialect, 100_000);
+    }
+
+    private void upgrade(Dialect dialect, int writesMax) throws Exception {
+        var url = Databases.forTenants(dialect);
+        try (var old = Databases.withDefaults("0.5.0", url)) {
+            fill(old);
+            var flyway = migrations(url, plan(url));
+            assertThat(warningsAtStart(url)).hasSize(RECORDS.size());
+
+            assertThatThrownBy(flyway::migrate)
+                    .hasMessageContaining(
+                            "invoice.customer_id refers to another tenant at id 2, 3");
+            assertThat(
+                            Tenant.ALL.call(
+                                    () ->
+                                            old.jooq()
+                                                    .execute(
+                                                            "update invoice set customer_id = 2"
+                                                                    + " where org = 'bolt' and"
+                                                                    + " customer_id = 1")))
+                    .isEqualTo(2);
+            flyway.repair();
+            int written = writeDuring(flyway, old, writesMax);
+
+            assertThat(Tenant.ALL.call(() -> old.jooq().fetchCount(DSL.table("invoice"))))
+                    .isEqualTo(3 + written);
+            assertThat(plan(url)).isEmpty();
+            assertThat(warningsAtStart(url)).isEmpty();
+            insert(old, BOLT, "Meter", "a", "");
+            insert(old, BOLT, "Invoice", 0L, "", 1, 2L, "a");
+            assertThatThrownBy(() -> insert(old, BOLT, "Invoice", 0L, "", 4, 1L, "b"))
+                    .isInstanceOf(ConstraintViolated.class);
+            assertThatThrownBy(() -> insert(old, ACME, "Invoice", 0L, "", 4, 1L, "b"))
+                    .isInstanceOf(ConstraintViolated.class);
+        }
+    }
+
+    private static void fill(Database old) throws Exception {
+        Tables.update(old, descriptions(OLD));
+        if (old.dialect() == Dialect.POSTGRES) {
+            RECORDS.forEach(table -> old.jdbc(it -> Jdbc.execute(it, OLD_POLICY.formatted(table))));
+        }
+        insert(old, ACME, "Customer", 0L, "");
+        insert(old, BOLT, "Customer", 0L, "");
+        insert(old, ACME, "Meter", "a", "");
+        insert(old, BOLT, "Meter", "b", "");
+        insert(old, ACME, "Invoice", 0L, "", 1, 1L, "a");
+        insert(old, BOLT, "Invoice", 0L, "", 2, 1L, "b");
+        insert(old, BOLT, "Invoice", 0L, "", 3, 1L, "b");
+    }
+
+    private static int writeDuring(Flyway flyway, Database old, int max) throws Exception {
+        var migration = CompletableFuture.runAsync(flyway::migrate);
+        int written = 0;
+        for (; written < max && !migration.isDone(); written++) {
+            insert(old, ACME, "Invoice", 0L, "", 10 + written, 1L, "a");
+        }
+        migration.get(1, TimeUnit.MINUTES);
+        return written;
+    }
+
+    private static void insert(Database database, Tenant tenant, String record, Object... values)
+            throws Exception {
+        var dao = Sources.call(OLD.type("saas." + record + "Dao"), "of", database);
+        tenant.call(() -> Sources.call(dao, "insert", OLD.record("saas." + record, values)));
+    }
+
+    private static List<String> warningsAtStart(String url) throws Exception {
+        try (var log = new LogLines("io.doudou.data");
+                var database = Database.at(url)) {
+            for (var record : RECORDS) {
+                Sources.call(NEW.type("saas." + record + "Dao"), "of", database);
+            }
+            database.jdbc(it -> it.isValid(0));
+            ((StartCheck) database.checks().getFirst().inspection()).checkStart();
+            return log.with("run doudou ddl migration");
+        }
+    }
+
+    private static List<Step> plan(String url) throws Exception {
+        try (var connection = DriverManager.getConnection(url)) {
+            var proposal =
+                    new Planner(Catalog.of(connection), new Planner.Terms(true, Map.of()))
+                            .proposeMigration(descriptions(NEW));
+            assertThat(proposal.obstacles()).isEmpty();
+            return proposal.steps();
+        }
+    }
+
+    /** As {@code ddl migration} writes them. */
+    private Flyway migrations(String url, List<Step> steps) throws Exception {
+        for (boolean online : List.of(false, true)) {
+            Files.write(
+                    folder.resolve(online ? "V3__online.sql" : "V2__keys.sql"),
+                    steps.stream()
+                            .filter(it -> it.online() == online)
+                            .flatMap(it -> it.change().sql().stream())
+                            .map(it -> it + ";")
+                            .toList());
+        }
+        Files.writeString(folder.resolve("V3__online.sql.conf"), "executeInTransaction=false");
+        var flyway =
+                Flyway.configure()
+                        .dataSource(url, null, null)
+                        .locations("filesystem:" + folder)
+                        .baselineOnMigrate(true)
+                        .mixed(true);
+        flyway.getConfigurationExtension(PostgreSQLConfigurationExtension.class)
+                .setTransactionalLock(false);
+        return flyway.load();
+    }
+
+    private static List<RecordDescription> descriptions(Sources sources) throws Exception {
+        var files = new ArrayList<byte[]>();
+        for (var record : RECORDS) {
+            files.add(
+                    sources.resource("saas/" + record + RecordDescription.SUFFIX).getBytes(UTF_8));
+        }
+        return RecordDescription.parseAll(files);
+    }
+}

@@ -1,0 +1,5 @@
+/** These tables have no tenants, unlike others of this module. */
+@Shared
+package io.doudou.data.own;
+
+import io.doudou.data.Shared;
