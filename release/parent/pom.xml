@@ -34,6 +34,8 @@
     <!-- Further JVM flags for tests, beside those that plugins such as JaCoCo put into argLine. -->
     <doudou.test.flags />
     <argLine />
+    <!-- -Dtest=OneTest also reaches the modules that are built first, which lack that test. -->
+    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencyManagement>
@@ -348,6 +350,52 @@
                         <include>db/migration/**</include>
                         <include>**/*.class</include>
                       </includes>
+                    </fileset>
+                  </filesets>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!--
+      Maven also keeps the copy of a removed migration, such as that of another branch. So each build copies them anew.
+    -->
+    <profile>
+      <id>doudou-copied-migrations</id>
+      <activation>
+        <file>
+          <exists>${basedir}/target/classes/db/migration</exists>
+        </file>
+      </activation>
+      <properties>
+        <maven.jar.forceCreation>true</maven.jar.forceCreation>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-clean-plugin</artifactId>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <id>copied-migrations</id>
+                <phase>process-sources</phase>
+                <goals>
+                  <goal>clean</goal>
+                </goals>
+                <configuration>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets combine.self="override">
+                    <fileset>
+                      <directory>${project.build.directory}</directory>
+                      <includes>
+                        <include>classes/db/migration/**</include>
+                        <include>test-classes/db/migration/**</include>
+                      </includes>
+                      <excludes>
+                        <exclude>**/*.class</exclude>
+                      </excludes>
                     </fileset>
                   </filesets>
                 </configuration>

@@ -24,5 +24,4 @@ module io.doudou.app {
     uses io.doudou.http.Surface;
     uses io.doudou.http.Tracing;
     uses io.doudou.plugin.Plugin;
-    uses io.doudou.system.TestDatabases;
 }

@@ -99,6 +99,7 @@ module io.doudou.core {
             io.doudou.jobs,
             io.doudou.management;
     exports io.doudou.release to
+            io.doudou.testkit,
             io.doudou.app,
             io.doudou.data,
             io.doudou.gateway,
@@ -124,7 +125,8 @@ module io.doudou.core {
             io.doudou.gateway,
             io.doudou.http.server,
             io.doudou.postgres,
-            io.doudou.security;
+            io.doudou.security,
+            io.doudou.testkit;
     exports io.doudou.task;
     exports io.doudou.time;
     exports io.doudou.time.pace to
@@ -164,4 +166,6 @@ module io.doudou.core {
     requires com.fasterxml.jackson.core;
     requires static transitive java.net.http;
     requires transitive org.jspecify;
+
+    uses io.doudou.system.TestDatabases;
 }

@@ -13,6 +13,9 @@ module io.doudou.testkit {
     requires org.junit.jupiter.params;
     requires transitive org.junit.jupiter.api;
 
+    provides io.doudou.system.TestDatabases with
+            io.doudou.testkit.databases.InstalledDatabases.MariaDb,
+            io.doudou.testkit.databases.InstalledDatabases.MySql;
     provides org.junit.jupiter.api.extension.Extension with
             io.doudou.testkit.watchdog.WatchdogExtension;
 }

@@ -54,6 +54,19 @@ class PassingTimeTest {
     }
 
     @Test
+    void aTaskBecomesDueOnAStoppedClock() {
+        // region: stop
+        system.stopClock().setClock(Instant.parse("2024-02-29T12:00:00Z"));
+        // endregion
+        remindInThreeDays(sent::add);
+
+        system.advance(Duration.ofDays(3).minusSeconds(1));
+        assertThat(sent).isEmpty();
+        system.advance(Duration.ofSeconds(1));
+        assertThat(sent).hasSize(1);
+    }
+
+    @Test
     void aJobRunsAsOftenAsItIsDue() {
         var runs = new CopyOnWriteArrayList<Instant>();
         system.start(

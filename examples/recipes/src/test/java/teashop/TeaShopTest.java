@@ -14,6 +14,7 @@ import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.testkit.Fake;
 
+import org.jooq.JSON;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -42,6 +43,20 @@ class TeaShopTest {
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @AutoClose private final Application app = Application.onFreePort(Settings.none());
+
+    @Test
+    void aTestSystemHasAnAddress() throws Exception {
+        // region: address
+        try (var shop = TestSystem.of(Products::open);
+                var http = HttpClient.newHttpClient()) {
+            var uri = URI.create(shop.address() + "/products");
+            var response = http.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.ofString());
+
+            assertThat(response.statusCode()).isEqualTo(200);
+            assertThat(response.body()).isEqualTo("[]");
+        }
+        // endregion
+    }
 
     @Test
     void theMethodsOfAnInterfaceAreRoutes() throws Exception {
@@ -181,7 +196,7 @@ class TeaShopTest {
     // region: client
     @Test
     void aProductNeedsAName() {
-        try (var shop = Products.open(Application.onFreePort(Settings.none())).start()) {
+        try (var shop = TestSystem.of(Products::open)) {
             var products = ProductServiceClient.of(shop);
 
             assertThatThrownBy(() -> products.addProduct(new NewProduct("", BigDecimal.ONE)))

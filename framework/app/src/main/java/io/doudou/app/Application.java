@@ -2,6 +2,7 @@ package io.doudou.app;
 
 import io.doudou.api.Api;
 import io.doudou.app.feature.Feature;
+import io.doudou.app.feature.PortRole;
 import io.doudou.app.feature.ServerPlan;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Listeners;
@@ -11,6 +12,7 @@ import io.doudou.broker.Terms;
 import io.doudou.call.Caller;
 import io.doudou.health.Check;
 import io.doudou.health.Resource;
+import io.doudou.health.warm.Training;
 import io.doudou.http.Authenticator;
 import io.doudou.http.CallFilter;
 import io.doudou.http.Filter;
@@ -30,6 +32,7 @@ import io.doudou.option.LiveSettings;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.release.ProjectDefaults;
+import io.doudou.release.StricterRule;
 import io.doudou.selector.Selection;
 import io.doudou.system.ServiceIdentities;
 import io.doudou.time.Ticker;
@@ -40,6 +43,7 @@ import java.io.UncheckedIOException;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -80,6 +84,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     private final Subscriptions subscriptions;
     private final List<Routes> services = new ArrayList<>();
     private final List<Filter> filters = new ArrayList<>();
+    private final List<Runnable> startActions = new ArrayList<>();
 
     // Written by the thread that sets up the application; read by calls, and by the one that stops
     // it.
@@ -456,6 +461,17 @@ public final class Application implements AutoCloseable, ServiceClients {
     }
 
     /**
+     * Adds an action that runs at the end of the startup, when the application serves requests. If
+     * it throws, the application stops gracefully, and the startup fails. Call before {@link
+     * #start} or {@link #run}.
+     */
+    public Application afterStart(Runnable action) {
+        checkNotStarted();
+        startActions.add(action);
+        return this;
+    }
+
+    /**
      * Adds an action that runs first when the application stops, while requests are still served,
      * for example to remove the application from a load balancer. A failure is logged. Call before
      * {@link #start} or {@link #run}.
@@ -536,12 +552,16 @@ public final class Application implements AutoCloseable, ServiceClients {
         if (others != null && Clients.fixedAddresses(name, settings).isEmpty()) {
             for (var each : others.applications()) {
                 if (each.server.client(name) != null) {
-                    return new NeighbourClient(
-                            name,
-                            each.clientOf(name),
-                            credentials,
-                            connections.clients().filters(),
-                            others.isAsProduction());
+                    var neighbour =
+                            new NeighbourClient(
+                                    name,
+                                    each.clientOf(name),
+                                    credentials,
+                                    connections.clients().filters(),
+                                    others.isAsProduction());
+                    return StricterRule.ONE_WAY_TO_TEST.binds(settings)
+                            ? neighbour.through(connections.clients(), each.registration.services())
+                            : neighbour;
                 }
             }
         }
@@ -571,6 +591,17 @@ public final class Application implements AutoCloseable, ServiceClients {
                 ticker);
     }
 
+    List<String> serviceNames() {
+        return services.stream().map(Routes::service).toList();
+    }
+
+    /** Opens the port of an application in a test. */
+    String addressOfTest() {
+        var address = server.open().port() instanceof PortOnDemand port ? port.open() : address();
+        Objects.requireNonNull(started).forwarding().ifPresent(PortRole::awaitRoutes);
+        return address;
+    }
+
     /** Changes the settings for the parts that have not read them yet. */
     void changeSettings(UnaryOperator<Settings> change) {
         settings = change.apply(settings);
@@ -587,7 +618,22 @@ public final class Application implements AutoCloseable, ServiceClients {
         started = plan;
         lifecycle.start(plan);
         host.started(this, () -> report(plan));
+        runStartActions();
         return this;
+    }
+
+    /** A training run has no real database and no neighbours. */
+    private void runStartActions() {
+        try {
+            for (var action : startActions) {
+                if (!Training.isRunning()) {
+                    Caller.PROGRAM.run(action);
+                }
+            }
+        } catch (RuntimeException | Error failure) {
+            close();
+            throw failure;
+        }
     }
 
     private ServerPlan plan() {
@@ -616,6 +662,11 @@ public final class Application implements AutoCloseable, ServiceClients {
      * GDD_GRACE_TIMEOUT} by five seconds. A failed start prints the reason and exits with status 1.
      */
     public void run() {
+        if (server.hasStarted()) {
+            throw new IllegalStateException(
+                    "the application has already been started: call only run(), and pass the code"
+                            + " between to afterStart");
+        }
         host.run(this, plan().stopLimit());
     }
 

@@ -7,11 +7,14 @@ import io.doudou.http.Attempt;
 import io.doudou.http.Outgoing;
 import io.doudou.http.client.CallFilters;
 import io.doudou.http.client.Client;
+import io.doudou.http.client.Clients;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.TimeLimit;
 import io.doudou.registry.Node;
+import io.doudou.registry.Service;
 
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 
 /**
@@ -59,6 +62,25 @@ record NeighbourClient(
                     attempt.answered(responses.getLast().status());
                 });
         return responses.getLast();
+    }
+
+    /**
+     * The same with the retries, circuit breakers and time limits of production.
+     *
+     * @param registered tell which methods take effect once, and so may be retried
+     */
+    Client through(Clients clients, List<Service> registered) {
+        var metadata =
+                registered.stream()
+                        .filter(it -> registered.size() == 1 || it.name().equals(service))
+                        .flatMap(it -> it.nodes().stream())
+                        .map(Node::metadata)
+                        .findFirst()
+                        .orElse(Map.of());
+        return clients.inProcess(
+                service,
+                metadata,
+                (request, limit, shape) -> arrive(credentials.caller(), request, limit, shape));
     }
 
     /** A program without a login has no tokens, so its test may name any caller. */

@@ -91,6 +91,22 @@ final class Readiness {
                 .start();
     }
 
+    /** In development no probe asks, but the log should name a missing table at the save. */
+    void checkOnce() {
+        if (hasCriticalChecks()) {
+            Thread.ofVirtual()
+                    .name("readiness")
+                    .start(
+                            () -> {
+                                try {
+                                    update();
+                                } catch (InterruptedException stopped) {
+                                    Thread.currentThread().interrupt();
+                                }
+                            });
+        }
+    }
+
     private void update() throws InterruptedException {
         if (checks != null && !lifecycle.isStopping()) {
             failing = checks.failing();

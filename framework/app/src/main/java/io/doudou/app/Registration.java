@@ -70,6 +70,8 @@ final class Registration implements Feature {
     public void ready(ServerPlan plan) {
         if (hasCallers(plan)) {
             readiness.begin();
+        } else if (plan.lentPort().isPresent()) {
+            readiness.checkOnce();
         }
     }
 

@@ -52,7 +52,7 @@ final class ScheduledJobs implements Feature {
         all().use(clockOfTest == null ? store : AdvancedLeases.of(store, clockOfTest));
     }
 
-    /** Leases are timed by the clock of their database. */
+    /** Times leases by the clock of the test, in place of that of their database. */
     private record AdvancedLeases(LeaseStore store, AdvancingClock clock) implements LeaseStore {
 
         /** With this result type, verifying the outer class loads no class of leases. */
@@ -62,8 +62,7 @@ final class ScheduledJobs implements Feature {
 
         @Override
         public Reading read(String name) {
-            var reading = store.read(name);
-            return new Reading(reading.lease(), reading.now().plus(clock.skipped()));
+            return new Reading(store.read(name).lease(), clock.now());
         }
 
         @Override

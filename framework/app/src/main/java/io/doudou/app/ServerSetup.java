@@ -101,7 +101,7 @@ final class ServerSetup {
      */
     Server.Open open() {
         role.open(parts);
-        var server = connections.isShared() ? new NoPort() : listen();
+        var server = connections.isShared() ? portOfTest() : listen();
         var transportListener = incoming.listenOnTransport(connections.callProtocols());
         var address = address(server, transportListener);
         var marks = role.metadata(address.address(), () -> advertised(server.address()));
@@ -113,6 +113,33 @@ final class ServerSetup {
                 routes,
                 parts,
                 shedding);
+    }
+
+    /** A gateway takes the address from the registry, so it cannot ask later. */
+    private Listening portOfTest() {
+        var port = new PortOnDemand(this::listenOnLoopback);
+        if (parts.dispatcher().hasPublicRoutes()
+                && getClass().getClassLoader().getResource("io/doudou/gateway/Gateway.class")
+                        != null) {
+            var _ = port.open();
+        }
+        return port;
+    }
+
+    private Listening listenOnLoopback() {
+        try {
+            var server =
+                    new HttpServer(
+                            connections.engine(),
+                            settings.with(HttpOptions.HOST, "127.0.0.1").with(HttpOptions.PORT, 0),
+                            ticker,
+                            parts,
+                            HttpOptions.PORT);
+            server.start();
+            return server;
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     private String pagesAddress(Listening server) {
@@ -198,7 +225,7 @@ final class ServerSetup {
 
     /** Asking the registry for the host joins a cluster, so only programs with services do that. */
     private String advertised(String listening) {
-        return plan.services().isEmpty()
+        return plan.services().isEmpty() || connections.isShared()
                 ? listening
                 : AdvertisedAddress.address(settings, listening, connections.registry()::host);
     }

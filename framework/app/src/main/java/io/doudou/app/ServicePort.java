@@ -46,7 +46,7 @@ final class ServicePort implements PortRole {
         warnOfDisabledTools();
         var dispatcher = server.dispatcher();
         incoming.open(dispatcher, server.threads(), connections.chosenBroker().onPort());
-        if (dispatcher.hasPublicRoutes() && !connections.isShared()) {
+        if (dispatcher.hasPublicRoutes()) {
             published = new PublicAnnouncement(description(dispatcher.root()), server.threads());
             dispatcher.setProtocols(published.before(dispatcher.protocols()));
         }

@@ -7,22 +7,21 @@ import io.doudou.http.ServiceClient;
 import io.doudou.http.ServiceClients;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
-import io.doudou.system.TestDatabases;
+import io.doudou.system.TemporaryDatabase;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.ServiceLoader;
-import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * Runs several services in one test, without a port. Each has its own application, and an empty
- * database with the migrations of the module that opens it. They have the logins, identities and
- * queues of production, and share a broker in memory and a clock that the test can {@linkplain
- * #advance advance}. The test's own caller needs no token.
+ * Runs one service or several in a test. Each has its own application, and an empty database with
+ * the migrations of the module that opens it. They have the logins, identities and queues of
+ * production, and share a broker in memory and a clock that the test can {@linkplain #advance
+ * advance}. The test's own caller needs no token.
  *
  * <pre>{@code
  * try (var shop = TestSystem.of(Catalog::open, Orders::open)) {
@@ -82,8 +81,8 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
     }
 
     /**
-     * Replaces H2 in memory, or the PostgreSQL of {@code doudou-postgres}, for the services that
-     * start afterwards.
+     * Replaces the temporary databases of the project's kind, for the services that start
+     * afterwards.
      *
      * @param urls returns the JDBC URL of a new database for each service
      */
@@ -112,13 +111,9 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
     }
 
     private String usualDatabase() {
-        var server = ServiceLoader.load(TestDatabases.class).findFirst();
-        if (server.isEmpty()) {
-            return "jdbc:h2:mem:" + UUID.randomUUID();
-        }
-        var url = server.get().create();
-        atClose.add(() -> server.get().drop(url));
-        return url;
+        var database = TemporaryDatabase.create(shared);
+        atClose.add(database.drop());
+        return database.url();
     }
 
     private TestSystem open(Supplier<Settings> settings, Consumer<Application> setup) {
@@ -139,6 +134,68 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
     public ServiceClient client(String name) {
         var own = applications.getFirst();
         return wiring.isAsProduction() ? own.clientOfTest(name) : own.client(name);
+    }
+
+    /**
+     * The address of a service for any HTTP client, such as {@code http://127.0.0.1:40123}.
+     *
+     * @param service the name in its {@code @Service}
+     * @throws IllegalArgumentException if no such service has started
+     */
+    public String address(String service) {
+        return applications.stream()
+                .filter(it -> it.serviceNames().contains(service))
+                .findFirst()
+                .orElseThrow(
+                        () ->
+                                new IllegalArgumentException(
+                                        "no service named %s has started, only %s"
+                                                .formatted(
+                                                        service,
+                                                        applications.stream()
+                                                                .flatMap(
+                                                                        it ->
+                                                                                it
+                                                                                        .serviceNames()
+                                                                                        .stream())
+                                                                .distinct()
+                                                                .toList())))
+                .addressOfTest();
+    }
+
+    /**
+     * The address of the service that has started last: the only one, or a gateway, which then
+     * knows the routes of all others.
+     *
+     * @throws IllegalStateException if none has started
+     */
+    public String address() {
+        return applications.getLast().addressOfTest();
+    }
+
+    /**
+     * Sets the clock. After a service with jobs or an outbox has started, this is an {@link
+     * #advance}.
+     *
+     * @throws IllegalArgumentException if it would then go back
+     */
+    public TestSystem setClock(Instant time) {
+        if (!wiring.clock().trySet(time)) {
+            var ahead = Duration.between(wiring.clock().now(), time);
+            if (ahead.isNegative()) {
+                throw new IllegalArgumentException(
+                        "jobs and tasks cannot go back in time: call setClock before their service"
+                                + " starts");
+            }
+            advance(ahead);
+        }
+        return this;
+    }
+
+    /** Stops the clock, so that only {@link #advance} and {@link #setClock} move it. */
+    public TestSystem stopClock() {
+        wiring.clock().stop();
+        return this;
     }
 
     /**
@@ -174,6 +231,7 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
     /** Stops the services, the last one first. */
     @Override
     public void close() {
+        wiring.clock().resume();
         applications.reversed().forEach(Application::close);
         lent.close();
         memory.close();

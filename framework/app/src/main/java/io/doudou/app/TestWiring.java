@@ -51,6 +51,7 @@ final class TestWiring implements Neighbourhood {
     /** The settings of an application, with the derived ones that the test has not set. */
     Settings complete(Settings own) {
         var variables = new HashMap<>(wiring.ofAnyProgram());
+        variables.putAll(wiring.ofService());
         if (needsLogin && own.text(ISSUER).isEmpty()) {
             variables.put(ISSUER, "http://localhost");
             variables.put("GDD_LOGIN_AUDIENCE", "test");

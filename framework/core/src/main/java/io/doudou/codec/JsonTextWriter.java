@@ -81,6 +81,11 @@ final class JsonTextWriter extends JsonWriter {
         return json;
     }
 
+    /** The text so far. */
+    byte[] unfinished() {
+        return Arrays.copyOf(bytes, end);
+    }
+
     void reportTo(LongConsumer counter) {
         memory = counter;
         report(bytes.length);

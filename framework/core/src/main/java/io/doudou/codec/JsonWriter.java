@@ -33,14 +33,22 @@ public abstract class JsonWriter {
     /** Serializes a value as a whole document. */
     public static <T extends @Nullable Object> byte[] write(JsonCodec<T> codec, T value) {
         var out = JsonTextWriter.begin();
-        codec.write(out, value);
+        try {
+            codec.write(out, value);
+        } catch (NullPointerException failure) {
+            throw NullMember.named(failure, out.unfinished());
+        }
         return out.finish();
     }
 
     /** Serializes a value with only the writing half of a codec. */
     public static <T extends @Nullable Object> byte[] write(JsonCodec.Write<T> codec, T value) {
         var out = JsonTextWriter.begin();
-        codec.write(out, value);
+        try {
+            codec.write(out, value);
+        } catch (NullPointerException failure) {
+            throw NullMember.named(failure, out.unfinished());
+        }
         return out.finish();
     }
 
@@ -54,7 +62,11 @@ public abstract class JsonWriter {
             JsonCodec.Write<T> codec, T value, LongConsumer memory) {
         var out = JsonTextWriter.begin();
         out.reportTo(memory);
-        codec.write(out, value);
+        try {
+            codec.write(out, value);
+        } catch (NullPointerException failure) {
+            throw NullMember.named(failure, out.unfinished());
+        }
         return out.finish();
     }
 

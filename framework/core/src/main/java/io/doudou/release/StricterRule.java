@@ -211,6 +211,16 @@ public enum StricterRule {
             "no error, but another header: an event has the name of the user whose request caused"
                     + " it"),
     MIGRATION_VERSIONS("0.5.0", "two migrations with one version"),
+    SCHEMA_AGREEMENT(
+            "0.6.0",
+            "a record whose table or column is missing stops svc pack and svc push, and keeps a"
+                    + " node from becoming ready; doudou run takes back an edited migration in the"
+                    + " project's own database"),
+    ONE_WAY_TO_TEST(
+            "0.6.0",
+            "in tests: a temporary database of the project's kind replaces that of development, a"
+                + " missing server is a failure, and a TestSystem's calls have retries and circuit"
+                + " breakers"),
     HANDLERS_RUN_TO_END(
             "0.6.0",
             "no error, but longer work: a caller that leaves no longer interrupts a method that may"

@@ -15,8 +15,8 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
 /**
- * The clock of a test of several services. It runs like the machine's, and can also skip time.
- * Thread-safe.
+ * The clock of a test of several services. It runs like the machine's, and can also stop and skip
+ * time. Thread-safe.
  *
  * <p>{@link #nanos} never skips, so no running call times out. Time is skipped in steps, after each
  * of which all due work ends. So work that schedules further work, as a retry does, gets its turns.
@@ -40,6 +40,7 @@ public final class AdvancingClock implements Ticker {
 
     // Guarded by this, which sleepers wait on.
     private Duration skipped = Duration.ZERO;
+    private @Nullable Instant stoppedAt;
     private final Map<Thread, Instant> sleepers = new HashMap<>();
 
     /** Background work that has due times. */
@@ -122,9 +123,31 @@ public final class AdvancingClock implements Ticker {
         return sleepers.getOrDefault(thread, Instant.MIN).isAfter(now());
     }
 
-    /** All time that was skipped so far. */
-    public synchronized Duration skipped() {
-        return skipped;
+    /** Jumps to a time, unless some work has due times already; returns whether it did. */
+    public synchronized boolean trySet(Instant time) {
+        if (!followers.isEmpty()) {
+            return false;
+        }
+        var jump = Duration.between(now(), time);
+        skipped = skipped.plus(jump);
+        sleepers.replaceAll((_, end) -> end.plus(jump));
+        return true;
+    }
+
+    /** From now on, only skipped time passes. */
+    public synchronized void stop() {
+        stoppedAt = machineTime();
+    }
+
+    /** Lets a stopped clock run on from its time. */
+    public synchronized void resume() {
+        skipped = Duration.between(Ticker.system().now(), now());
+        stoppedAt = null;
+        notifyAll();
+    }
+
+    private synchronized Instant machineTime() {
+        return stoppedAt == null ? Ticker.system().now() : stoppedAt;
     }
 
     @Override
@@ -133,8 +156,8 @@ public final class AdvancingClock implements Ticker {
     }
 
     @Override
-    public Instant now() {
-        return Ticker.system().now().plus(skipped());
+    public synchronized Instant now() {
+        return machineTime().plus(skipped);
     }
 
     @Override
@@ -142,7 +165,11 @@ public final class AdvancingClock implements Ticker {
         var end = now().plus(duration);
         sleepers.put(Thread.currentThread(), end);
         try {
-            for (var left = duration; left.isPositive(); left = Duration.between(now(), end)) {
+            for (var left = duration;
+                    left.isPositive();
+                    left =
+                            Duration.between(
+                                    now(), sleepers.getOrDefault(Thread.currentThread(), end))) {
                 wait(left.toMillis() + 1);
             }
         } finally {

@@ -110,7 +110,8 @@ public record Wiring(SystemModel model, SystemKeys keys) {
         return list(model.programs().stream().flatMap(it -> it.services().stream()));
     }
 
-    private Map<String, String> ofService() {
+    /** The variables with which a service knows its gateway. */
+    public Map<String, String> ofService() {
         return Map.of(SystemOptions.GATEWAY_KEY.key(), keys.secret("gateway"));
     }
 

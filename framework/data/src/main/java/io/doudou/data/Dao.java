@@ -84,6 +84,7 @@ public abstract class Dao<R, K> {
             statements.connections().tenants().add(table);
             statements.tablesWithTenants().putIfAbsent(table, this::table);
         }
+        database.tables().add(table, List.of(columns));
         if (!(this instanceof NodeDao)) {
             statements.samples().putIfAbsent(table, this::queryNothing);
         }

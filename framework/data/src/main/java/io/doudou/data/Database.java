@@ -7,6 +7,7 @@ import io.doudou.figure.Figure;
 import io.doudou.health.Check;
 import io.doudou.health.Resource;
 import io.doudou.option.Settings;
+import io.doudou.system.TemporaryDatabase;
 import io.doudou.task.WorkerStatus;
 
 import org.jooq.DSLContext;
@@ -50,6 +51,7 @@ public final class Database implements Resource {
     private final Transactions transactions;
     private final Statements statements;
     private final DataSource shared;
+    private final TablesOfDaos tables;
 
     private volatile @Nullable DSLContext jooq;
 
@@ -66,23 +68,35 @@ public final class Database implements Resource {
                 new Transactions(
                         connections, new Libraries(connections, settings, taken), settings);
         this.statements = new Statements(transactions, settings);
+        this.tables = new TablesOfDaos(settings);
         this.shared = new SharedDataSource(transactions, false);
         transactions.libraries().share(shared);
     }
 
     /**
-     * Opens the database configured in the settings, and runs its migrations if they are enabled.
+     * Opens the database configured in the settings, and runs its migrations if they are enabled. A
+     * test gets a temporary database in place of the default file or that of {@code .env}.
      *
      * @throws IllegalArgumentException if the database is not supported, or migrations are enabled
      *     and there is no Flyway or no migration
      * @throws StatementRefused if a migration fails
      */
     public static Database of(Settings settings) {
+        if (DatabaseOfTest.isNeeded(settings)) {
+            var temporary =
+                    new DatabaseAddress(TemporaryDatabase.create(settings).url(), "", "").forPool();
+            return migrated(temporary, () -> temporary, OwnMigrations.wantedIn(settings));
+        }
         MissingAddress.warn(settings, Database.class.getClassLoader());
         Supplier<DatabaseAddress> current =
                 () -> DatabaseAddress.of(settings.withCurrentSecrets()).forPool();
         var address = current.get();
         UncheckedCertificate.warn(address, DatabaseOptions.URL, settings);
+        return migrated(address, current, settings);
+    }
+
+    private static Database migrated(
+            DatabaseAddress address, Supplier<DatabaseAddress> current, Settings settings) {
         var own = OwnMigrations.ofCaller(settings);
         if (own.isEmpty() && !settings.get(DatabaseOptions.MIGRATE)) {
             return open(MAIN, address, current, settings);
@@ -108,6 +122,12 @@ public final class Database implements Resource {
     public static Database of(Settings settings, String name) {
         Supplier<DatabaseAddress> current = () -> address(name, settings.withCurrentSecrets());
         var address = current.get();
+        if (DatabaseOfTest.isNeeded(settings, DatabaseOptions.url(name))) {
+            var temporary =
+                    new DatabaseAddress(TemporaryDatabase.like(address.url()).url(), "", "")
+                            .forPool();
+            return open(name, temporary, () -> temporary, settings);
+        }
         UncheckedCertificate.warn(address, DatabaseOptions.url(name), settings);
         return open(name, address, current, settings);
     }
@@ -344,7 +364,7 @@ public final class Database implements Resource {
      */
     @Override
     public List<Check> checks() {
-        var inspection = new DatabaseInspection(statements, this::jooq);
+        var inspection = new DatabaseInspection(statements, tables, this::jooq);
         return List.of(Check.of(name.isEmpty() ? "database" : "database " + name, inspection));
     }
 
@@ -371,6 +391,10 @@ public final class Database implements Resource {
 
     Statements statements() {
         return statements;
+    }
+
+    TablesOfDaos tables() {
+        return tables;
     }
 
     Settings settings() {

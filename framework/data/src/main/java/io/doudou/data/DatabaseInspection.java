@@ -11,8 +11,11 @@ import java.lang.System.Logger.Level;
 import java.sql.SQLException;
 import java.util.function.Supplier;
 
-/** What readiness asks of a database: a warm-up before it, and then a ping now and again. */
-record DatabaseInspection(Statements statements, Supplier<DSLContext> jooq)
+/**
+ * What readiness asks of a database: a warm-up, the tables of its DAOs, and then a ping now and
+ * again.
+ */
+record DatabaseInspection(Statements statements, TablesOfDaos tables, Supplier<DSLContext> jooq)
         implements Inspection, Warmable, StartCheck {
 
     @Override
@@ -40,6 +43,7 @@ record DatabaseInspection(Statements statements, Supplier<DSLContext> jooq)
     @Override
     public void look(Surroundings context) throws SQLException {
         statements.connections().ping();
+        tables.require(statements);
     }
 
     @Override

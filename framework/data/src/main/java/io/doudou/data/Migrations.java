@@ -321,7 +321,9 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
         if (message.startsWith("No Flyway database plugin")) {
             return advice();
         }
-        return MariaDbTls.isMissing(cause) ? MariaDbTls.advice() : message;
+        return MariaDbTls.isMissing(cause)
+                ? MariaDbTls.advice()
+                : MigrationAdvice.inPlaceOfRepair(message);
     }
 
     private String advice() {

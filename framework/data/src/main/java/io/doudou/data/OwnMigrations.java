@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import io.doudou.option.Option;
 import io.doudou.option.Settings;
 
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,10 @@ final class OwnMigrations extends ClassLoader {
     private OwnMigrations(ClassLoader parent, URL classes) {
         super(parent);
         this.module = moduleOf(classes.toString());
+    }
+
+    static Settings wantedIn(Settings settings) {
+        return settings.with(Option.flag(WANTED, false), true);
     }
 
     /** Those of the module that calls {@link Database}, if it has any and runs beside others. */

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.jooq.impl.DSL.noCondition;
 
 import io.doudou.data.schema.Tables;
@@ -66,6 +67,20 @@ abstract class DaoContract {
         assertThat(dune.id()).isPositive();
         assertThat(books.get(dune.id())).contains(dune);
         assertThat(books.get(dune.id() + 1)).isEmpty();
+    }
+
+    @Test
+    void aNodeIsReadyOnlyWithTheTablesAndColumnsOfItsDaos() {
+        var _ = LabelDao.of(database);
+        Runnable check = () -> database.tables().require(database.statements());
+        assertThatThrownBy(check::run)
+                .hasMessageContainingAll("lacks the table label:", "doudou ddl migration");
+
+        database.jooq().execute("create table label (code varchar(3), version int, later int)");
+        assertThatThrownBy(check::run).hasMessageContaining("lacks the column label.text:");
+
+        database.jooq().execute("alter table label add column text varchar(9)");
+        check.run();
     }
 
     @Test

@@ -121,9 +121,14 @@ final class Assembly extends GatewayFeature {
         return List.of(Check.ping("gateway", this::requireRoutes));
     }
 
-    private void requireRoutes() {
+    @Override
+    public boolean knowsRoutes() {
         var parts = opened;
-        if (parts == null || !parts.routes().isReady()) {
+        return parts != null && parts.routes().isReady();
+    }
+
+    private void requireRoutes() {
+        if (!knowsRoutes()) {
             throw new IllegalStateException("the routes of the services are not known yet");
         }
     }

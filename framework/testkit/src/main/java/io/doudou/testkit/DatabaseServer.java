@@ -1,6 +1,8 @@
 package io.doudou.testkit;
 
 import io.doudou.api.Api;
+import io.doudou.option.Settings;
+import io.doudou.release.StricterRule;
 import io.doudou.time.Ticker;
 
 import java.io.IOException;
@@ -68,7 +70,7 @@ public final class DatabaseServer implements AutoCloseable {
 
     /** A new PostgreSQL server; its driver must be on the class path. */
     public static DatabaseServer postgres() {
-        var initdb = realPath(POSTGRES.require());
+        var initdb = realPath(require(POSTGRES));
         var folder = temporaryFolder();
         var data = folder.resolve("data").toString();
         // PostgreSQL refuses to run as root, and has to own its folder.
@@ -108,9 +110,18 @@ public final class DatabaseServer implements AutoCloseable {
                 "jdbc:postgresql://127.0.0.1:PORT/DATABASE?user=postgres");
     }
 
+    /** A skipped test would leave the build green. */
+    static Path require(RequiredTool server) {
+        if (server.find().isEmpty() && StricterRule.ONE_WAY_TO_TEST.binds(Settings.none())) {
+            throw new AssertionError(
+                    server.program() + " is missing; install it with: " + server.install());
+        }
+        return server.require();
+    }
+
     /** A new MariaDB server; its driver must be on the class path. */
     public static DatabaseServer mariaDb() {
-        var program = MARIADB.require().toString();
+        var program = require(MARIADB).toString();
         var folder = temporaryFolder();
         var data = "--datadir=" + folder.resolve("data");
         run(

@@ -57,7 +57,8 @@ final class Add implements Callable<Integer> {
 
     @Option(
             names = "--test",
-            description = "With the name of a service: tests can also start that service.")
+            description =
+                    "Add a library only for tests, or let tests also start the named service.")
     private boolean forTests;
 
     Add(CommandContext context) {
@@ -77,8 +78,10 @@ final class Add implements Callable<Integer> {
                         .map(this::named)
                         .distinct()
                         .toList();
-        if (forTests && !features.isEmpty()) {
-            throw Failure.usageError("--test is only for the services of a system");
+        if (forTests && features.stream().anyMatch(it -> !it.name().contains(":"))) {
+            throw Failure.usageError(
+                    "--test takes the name of another service of the system, or a library as"
+                            + " GROUP:ARTIFACT:VERSION");
         }
         SystemSettings.restore(context);
         names.forEach(name -> link(name).ifPresent(link -> link.add(context, forTests)));
@@ -187,7 +190,7 @@ final class Add implements Callable<Integer> {
 
     private Feature named(String name) {
         if (name.contains(":")) {
-            return NamedLibrary.of(Coordinates.ofArgument(name));
+            return NamedLibrary.of(Coordinates.ofArgument(name), forTests ? "test" : "compile");
         }
         return Features.named(name)
                 .map(this::forProject)

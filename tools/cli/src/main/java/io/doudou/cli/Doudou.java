@@ -179,7 +179,7 @@ public final class Doudou implements Runnable {
                 .addSubcommand(new Threads(context))
                 .addSubcommand(new Profile(context))
                 .addSubcommand(ddl)
-                .addSubcommand(new Db(context))
+                .addSubcommand(new CommandLine(new Db(context)).addSubcommand(new DbReset(context)))
                 .addSubcommand(new Name(context))
                 .addSubcommand(new Demo(context))
                 .addSubcommand(new Completion(context))

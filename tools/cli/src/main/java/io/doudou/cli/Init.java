@@ -146,10 +146,14 @@ final class Init implements Callable<Integer> {
     }
 
     private int extend(SystemFolder around) throws IOException {
-        if (file.isPresent()) {
+        if (file.isPresent()
+                && (shared
+                        || database
+                        || type.isPresent()
+                        || file.get().toString().endsWith(".java"))) {
             throw Failure.usageError(
-                    "--from does not add to a system; create the project outside of "
-                            + around.root());
+                    "in a system, --from takes an OpenAPI document or a .proto file, and no other"
+                            + " option but --package");
         }
         var terminal = context.terminal();
         var member = new SystemMember(around, context.resolve(folder), packageName, terminal);
@@ -164,6 +168,9 @@ final class Init implements Callable<Integer> {
         }
         if (gateway) {
             member.addGateway();
+        } else if (file.isPresent()) {
+            new DescribedMember(context.in(context.resolve(folder)), member)
+                    .add(context.resolve(file.get().toString()));
         } else {
             member.addService(database, type);
             if (database) {

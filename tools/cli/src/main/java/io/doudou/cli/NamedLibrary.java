@@ -13,7 +13,7 @@ final class NamedLibrary {
 
     private NamedLibrary() {}
 
-    static Feature of(Coordinates coordinates) {
+    static Feature of(Coordinates coordinates, String scope) {
         if (coordinates.isBom()
                 || !coordinates.classifier().isEmpty()
                 || !coordinates.type().equals("jar")) {
@@ -30,7 +30,7 @@ final class NamedLibrary {
                 new Library(
                         coordinates.group(),
                         coordinates.artifact(),
-                        "compile",
+                        scope,
                         coordinates.version(),
                         Optional.empty());
         return Features.of(library);

@@ -11,6 +11,7 @@ import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.table.ShippedMigrations;
 import io.doudou.contract.Break;
 import io.doudou.contract.Contract;
 import io.doudou.contract.MigrationVersions;
@@ -60,6 +61,12 @@ final class ProjectContracts {
             refuseClashingMigrations(service, context.terminal());
             new ProjectContracts(context, ModuleContract.of(service.project())).release();
             Manifests.comingName(service.project().home()).ifPresent(context.terminal()::warning);
+        }
+        try (var servers = context.localDatabases()) {
+            for (var service : services) {
+                new ShippedMigrations(service, servers, context.environment(), context.terminal())
+                        .check();
+            }
         }
         if (SystemFolder.isRoot(context.folder())) {
             checkSystem(context);

@@ -2,7 +2,7 @@ package io.doudou.cli;
 
 import io.doudou.cli.run.SingleService;
 import io.doudou.cli.shell.Terminal;
-import io.doudou.cli.table.LocalDatabases;
+import io.doudou.cli.table.DevelopmentDatabases;
 import io.doudou.option.Settings;
 
 import picocli.CommandLine.Command;
@@ -11,7 +11,6 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 
@@ -67,25 +66,24 @@ final class Run implements Callable<Integer> {
         }
         var service = new ServiceBuild(context).run();
         try (var databases = context.localDatabases()) {
-            provide(databases, service.project().home());
+            var home = service.project().home();
+            var settings =
+                    Settings.read(arguments.toArray(String[]::new), context.environment(), home);
+            new DevelopmentDatabases(databases, terminal, context.environment())
+                    .prepare(home, settings, service.ownClasses(), service.jars(), () -> {});
             var process = context.shell().start(service.program(arguments));
             return ShutdownHook.await(process, databases::close);
         }
     }
 
-    private void provide(LocalDatabases databases, Path home) {
-        var _ =
-                databases.provide(
-                        home,
-                        Settings.read(
-                                arguments.toArray(String[]::new), context.environment(), home));
-    }
-
     private int watch() {
-        try (var _ = ShutdownHook.ofThisThread();
-                var databases = context.localDatabases()) {
-            provide(databases, context.buildTool().home());
-            new SingleService(context.shell(), terminal, arguments, wantsDebugger())
+        try (var _ = ShutdownHook.ofThisThread()) {
+            new SingleService(
+                            context.shell(),
+                            terminal,
+                            arguments,
+                            wantsDebugger(),
+                            context.environment())
                     .run(context.folder(), Version.number());
         } catch (InterruptedException stopped) {
             terminal.line(terminal.dim("doudou: stopped"));

@@ -96,7 +96,10 @@ record ServiceLink(SystemFolder system, String callee) {
     private void showUse(Terminal terminal, Project whole, Module caller, boolean forTests) {
         var type = Names.camel(callee);
         terminal.blank();
-        if (hasApi()) {
+        if (hasApi() && caller.mainClass().isEmpty()) {
+            terminal.line(
+                    "The code of %s can now use the types of %s.".formatted(caller.name(), api()));
+        } else if (hasApi()) {
             terminal.line(
                     terminal.bold("Next, in Main.open, with the interfaces of " + api() + ":"));
             terminal.line("  To call it: %1$s client = %1$sClient.of(app);".formatted(type));

@@ -79,6 +79,37 @@ class GrowingSystemTest {
     }
 
     @Test
+    void aLibraryCanBeOnlyForTests() {
+        succeeds("kitchen", "add com.example:mocks:1.2 --test");
+
+        assertThat(root.resolve("kitchen/pom.xml"))
+                .content()
+                .containsIgnoringWhitespaces("<version>1.2</version><scope>test</scope>");
+    }
+
+    @Test
+    void theSingularOfHeroesIsHero() {
+        succeeds("", "svc init heroes");
+
+        assertThat(root.resolve("heroes-api/src/main/java/shop/heroes/HeroPage.java")).exists();
+    }
+
+    @Test
+    @Tag("thorough")
+    void aServiceComesFromAnOpenApiDocument() throws IOException {
+        Files.copy(Path.of("src/test/resources/documents/bikes.yaml"), root.resolve("bikes.yaml"));
+
+        succeeds("", "svc init bikes --from bikes.yaml");
+
+        assertThat(root.resolve("bikes/src/main/java/shop/bikes/Main.java"))
+                .content()
+                .contains("Application open(");
+        succeeds("bikes", "svc contract");
+        assertThat(root.resolve("bikes-api/target/classes/shop/bikes"))
+                .isDirectoryContaining("glob:**Client.class");
+    }
+
+    @Test
     void aLibraryIsAddedByItsCoordinates() {
         succeeds("kitchen", "add com.example:oven:1.2");
 

@@ -15,6 +15,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 
@@ -29,9 +30,16 @@ final class RunningFolder implements AutoCloseable {
     private final HttpClient client = HttpClient.newHttpClient();
 
     RunningFolder(Path folder, String... options) throws IOException {
+        this(folder, Map.of(), options);
+    }
+
+    RunningFolder(Path folder, Map<String, String> variables, String... options)
+            throws IOException {
         var arguments = new ArrayList<>(List.of("run", "--port", "0"));
         arguments.addAll(List.of(options));
-        process = WatchedProject.builder(folder, arguments.toArray(String[]::new)).start();
+        var builder = WatchedProject.builder(folder, arguments.toArray(String[]::new));
+        builder.environment().putAll(variables);
+        process = builder.start();
         Thread.ofPlatform().daemon().start(() -> process.inputReader().lines().forEach(lines::add));
     }
 

@@ -204,7 +204,7 @@ public final class SharedServer implements AutoCloseable {
     }
 
     /** The same for the superuser. */
-    String adminUrl(String database) throws IOException {
+    public String adminUrl(String database) throws IOException {
         return url(database, "postgres");
     }
 

@@ -25,6 +25,9 @@ public interface PortRole {
      */
     void open(ServerParts server);
 
+    /** Waits until the port knows its routes, for a test. */
+    default void awaitRoutes() {}
+
     /**
      * The node metadata by which others know the role.
      *

@@ -13,6 +13,7 @@ import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
 import io.doudou.time.Ticker;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,12 +61,20 @@ public abstract class GatewayFeature implements Feature, Resource {
      */
     public abstract void open(Parts parts);
 
+    /** Whether the routes of the registered services are known. */
+    public boolean knowsRoutes() {
+        return true;
+    }
+
     @Override
     public final void configure(ServerPlan plan) {
         plan.forward(new PublicPort(this, plan));
     }
 
     private record PublicPort(GatewayFeature gateway, ServerPlan plan) implements PortRole {
+
+        private static final Duration POLL = Duration.ofMillis(10);
+        private static final int POLLS_MAX = 6_000;
 
         /** Rate limits may name other routes, which come and go. */
         @Override
@@ -95,6 +104,22 @@ public abstract class GatewayFeature implements Feature, Resource {
                             plan.services().stream().flatMap(it -> it.list().stream()).toList(),
                             !plan.filters().isEmpty(),
                             network.ticker()));
+        }
+
+        @Override
+        public void awaitRoutes() {
+            try {
+                for (int polls = 0; !gateway.knowsRoutes(); polls++) {
+                    if (polls == POLLS_MAX) {
+                        throw new IllegalStateException(
+                                "the gateway has not got the routes of the services");
+                    }
+                    plan.network().ticker().sleep(POLL);
+                }
+            } catch (InterruptedException stopped) {
+                Thread.currentThread().interrupt();
+                throw new IllegalStateException("interrupted while the gateway started", stopped);
+            }
         }
 
         @Override

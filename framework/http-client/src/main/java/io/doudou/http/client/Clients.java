@@ -20,6 +20,7 @@ import io.doudou.protocol.Protocol;
 import io.doudou.protocol.Remote;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
+import io.doudou.registry.Service;
 import io.doudou.registry.Sighting;
 import io.doudou.release.StricterRule;
 import io.doudou.selector.Selection;
@@ -160,6 +161,31 @@ public final class Clients implements AutoCloseable {
         return cached != null
                 ? cached
                 : clients.computeIfAbsent(service, name -> open(name, Selection.ANY));
+    }
+
+    /** The client of a service whose one node is in this process, which is created once. */
+    public Client inProcess(String service, Map<String, String> metadata, Client target) {
+        return clients.computeIfAbsent(
+                service + " in this process",
+                label -> {
+                    var nodes = Registry.inMemory();
+                    nodes.register(
+                            new Service(
+                                    service,
+                                    "",
+                                    Map.of(),
+                                    List.of(),
+                                    List.of(new Node(service, label, metadata))));
+                    return balanced(
+                            new Peers(
+                                    service,
+                                    nodes,
+                                    Selection.ANY,
+                                    node -> Optional.of(peer(node, target, new NoTransport(label))),
+                                    workers,
+                                    ticker),
+                            Selection.ANY);
+                });
     }
 
     /** The status of the threads that watch the nodes of called services. */

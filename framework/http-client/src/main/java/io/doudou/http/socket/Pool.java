@@ -392,9 +392,11 @@ final class Pool<C> implements AutoCloseable {
                 giveUp(waiter);
                 throw new Unreachable(
                         node
-                                + ": no connection became free in time, all of "
-                                + connectionsMax
-                                + " are in use or being opened");
+                                + (connections() < connectionsMax
+                                        ? ": the connection was not opened in time"
+                                        : ": no connection became free in time, all of "
+                                                + connectionsMax
+                                                + " are in use or being opened"));
             }
         } catch (InterruptedException interrupted) {
             giveUp(waiter);

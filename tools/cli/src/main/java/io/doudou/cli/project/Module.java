@@ -74,7 +74,7 @@ public record Module(
     }
 
     /** All files below a folder with this ending, sorted; none if the folder does not exist. */
-    static List<Path> files(Path folder, String ending) {
+    public static List<Path> files(Path folder, String ending) {
         if (!Files.isDirectory(folder)) {
             return List.of();
         }

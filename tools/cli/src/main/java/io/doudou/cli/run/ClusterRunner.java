@@ -3,7 +3,6 @@ package io.doudou.cli.run;
 import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.live.LiveCommand;
 import io.doudou.cli.shell.Terminal;
-import io.doudou.cli.table.LocalDatabases;
 import io.doudou.option.Settings;
 
 import java.nio.file.Path;
@@ -24,7 +23,7 @@ final class ClusterRunner implements Runner {
             OwnNodes own,
             Nodes nodes,
             DerivedSettings derived,
-            LocalDatabases databases) {}
+            RunDatabases databases) {}
 
     private final Parts parts;
     private final RunOptions options;
@@ -140,6 +139,7 @@ final class ClusterRunner implements Runner {
         updateModel(loads);
         var forced = new HashSet<>(mustReload);
         forced.retainAll(built.keySet());
+        parts.databases().prepare(plan.services(), built, parts.nodes()::suspend);
         parts.nodes().update(options.started(plan.services()), layouts(), loads, forced);
         mustReload.removeAll(forced);
     }
@@ -147,9 +147,7 @@ final class ClusterRunner implements Runner {
     private List<Launcher.Layout> layouts() {
         if (layouts.isEmpty()) {
             for (var service : plan.services()) {
-                var _ =
-                        parts.databases()
-                                .provide(service.home(), options.settingsIn(service.home()));
+                var _ = parts.databases().provide(service);
             }
             var current =
                     parts.launcher()

@@ -123,6 +123,21 @@ final class Nodes implements AutoCloseable {
         }
     }
 
+    /** Ends the processes of a service, until the next {@link #update}. */
+    void suspend(LocalService service) {
+        awaitStarts(Set.of(service.name()));
+        List<ServiceProcess> running;
+        synchronized (this) {
+            running =
+                    nodesOf(service).stream()
+                            .flatMap(it -> it.process.stream())
+                            .distinct()
+                            .toList();
+            running.forEach(it -> forget(it, State.WAITING));
+        }
+        stop(running);
+    }
+
     /** Takes the new code, and returns the names of the services that are to reload. */
     private synchronized Set<String> reloading(
             Map<String, LiveCommand.Load> built, Set<String> forced) {

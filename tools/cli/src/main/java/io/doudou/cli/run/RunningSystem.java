@@ -4,6 +4,7 @@ import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.table.DevelopmentDatabases;
 import io.doudou.cli.table.LocalDatabases;
 import io.doudou.time.Breakpoints;
 
@@ -124,7 +125,17 @@ public final class RunningSystem implements AutoCloseable {
                                     all -> settled(own, cluster, all, rows(all, launcher, ide)))) {
                 var parts =
                         new ClusterRunner.Parts(
-                                cluster, launcher, ide, own, nodes, derived, databases);
+                                cluster,
+                                launcher,
+                                ide,
+                                own,
+                                nodes,
+                                derived,
+                                new RunDatabases(
+                                        databases,
+                                        new DevelopmentDatabases(
+                                                databases, terminal, options.environment()),
+                                        options::settingsIn));
                 var runner =
                         new ClusterRunner(loop.plan(), parts, options, terminal, this::introduce);
                 loop.start(runner);

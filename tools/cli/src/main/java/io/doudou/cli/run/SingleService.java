@@ -7,7 +7,10 @@ import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.table.DevelopmentDatabases;
+import io.doudou.cli.table.LocalDatabases;
 import io.doudou.cli.watch.LiveProcess;
+import io.doudou.option.Settings;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,13 +29,20 @@ public final class SingleService {
     private final Terminal terminal;
     private final List<String> arguments;
     private final boolean debug;
+    private final Map<String, String> environment;
     private Optional<String> debugger = Optional.empty();
 
     /**
      * @param arguments the command line of the service
      * @param debug whether the {@code --debug} among them asks for a debugger
      */
-    public SingleService(Shell shell, Terminal terminal, List<String> arguments, boolean debug) {
+    public SingleService(
+            Shell shell,
+            Terminal terminal,
+            List<String> arguments,
+            boolean debug,
+            Map<String, String> environment) {
+        this.environment = environment;
         this.shell = shell;
         this.terminal = terminal;
         this.arguments = new ArrayList<>(arguments);
@@ -54,7 +64,8 @@ public final class SingleService {
         try (var loop =
                         new ReloadLoop(
                                 folder, planner, _ -> false, shell, terminal, doudouVersion);
-                var runner = new OneProcess(loop)) {
+                var servers = new LocalDatabases(shell, terminal, environment, doudouVersion);
+                var runner = new OneProcess(loop, servers)) {
             say("running " + loop.plan().names().getFirst());
             if (debug) {
                 prepareDebugging(loop.plan());
@@ -93,10 +104,18 @@ public final class SingleService {
     private final class OneProcess implements Runner, AutoCloseable {
 
         private final ReloadLoop loop;
+        private final RunDatabases databases;
         private Optional<LiveProcess> live = Optional.empty();
         private boolean isHeld;
 
-        OneProcess(ReloadLoop loop) {
+        OneProcess(ReloadLoop loop, LocalDatabases servers) {
+            this.databases =
+                    new RunDatabases(
+                            servers,
+                            new DevelopmentDatabases(servers, terminal, environment),
+                            home ->
+                                    Settings.read(
+                                            arguments.toArray(String[]::new), environment, home));
             this.loop = loop;
         }
 
@@ -115,6 +134,7 @@ public final class SingleService {
 
         @Override
         public void load(Map<String, Code> built) {
+            databases.prepare(loop.plan().services(), built, _ -> close());
             for (var code : built.values()) {
                 if (live.filter(it -> it.runsWith(code.jars())).isEmpty()) {
                     close();
@@ -160,6 +180,7 @@ public final class SingleService {
         @Override
         public void close() {
             live.ifPresent(LiveProcess::close);
+            live = Optional.empty();
         }
     }
 }

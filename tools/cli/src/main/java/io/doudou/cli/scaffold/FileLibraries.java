@@ -60,7 +60,8 @@ public record FileLibraries(Path cache, String doudouVersion) {
         return project(file.libraries());
     }
 
-    private Project project(List<Coordinates> libraries) {
+    /** The same for these libraries. */
+    public Project project(List<Coordinates> libraries) {
         var text = new FilePom(libraries, doudouVersion).text("one-file", "one-file", "");
         var pom =
                 Installation.current()

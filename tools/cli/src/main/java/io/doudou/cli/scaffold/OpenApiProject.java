@@ -65,7 +65,7 @@ public record OpenApiProject(
     }
 
     /** A document may have a schema {@code Main}. */
-    private String mainClass() {
+    public String mainClass() {
         return sources.files().containsKey("Main.java") ? "ServiceMain" : "Main";
     }
 

@@ -104,12 +104,21 @@ public record ProtoProject(Path file, String doudouVersion) {
         return files;
     }
 
+    /** Makes the POM of a module that has no {@code build} element compile the file. */
+    public String withPlugin(String pom) {
+        return pom.replace(
+                "</project>",
+                "\n  <build>\n"
+                        + plugin(ProtoImports.of(file).isEmpty() ? "" : IMPORT_PATHS)
+                        + "\n</project>");
+    }
+
     private static String plugin(String importPaths) {
         var next = "          <importDependencies>";
         return PLUGIN.replace(next, importPaths + next);
     }
 
-    private String mainClass() {
+    public String mainClass() {
         return declares("(message|enum|service)\\s+Main") ? "ServiceMain" : "Main";
     }
 

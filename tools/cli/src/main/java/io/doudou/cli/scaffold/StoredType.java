@@ -128,7 +128,8 @@ public record StoredType(String type) {
             return word.substring(0, word.length() - 3) + "y";
         }
         var endsInSibilant =
-                List.of("sses", "xes", "ches", "shes").stream().anyMatch(word::endsWith);
+                List.of("heroes", "echoes", "atoes", "sses", "xes", "ches", "shes").stream()
+                        .anyMatch(word.toLowerCase(Locale.ROOT)::endsWith);
         return word.substring(0, word.length() - (endsInSibilant ? 2 : 1));
     }
 
@@ -139,7 +140,7 @@ public record StoredType(String type) {
             return word.substring(0, word.length() - 1) + "ies";
         }
         var endsInSibilant =
-                List.of("s", "x", "z", "ch", "sh").stream()
+                List.of("s", "x", "z", "ch", "sh", "hero", "echo", "ato").stream()
                         .anyMatch(word.toLowerCase(Locale.ROOT)::endsWith);
         return word + (endsInSibilant ? "es" : "s");
     }

@@ -17,9 +17,11 @@ import io.doudou.option.SettingsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -97,6 +99,54 @@ public final class SystemMember {
                         hasDatabase ? List.of(ownApi, DATA) : List.of(ownApi));
         addModule(api, code(skeleton, "api/"), skeleton.listing("member-api-index").files());
         addModule(name, code(skeleton, "service/"), program);
+        LoginMark.addToMember(system, system.root().resolve(name), terminal);
+    }
+
+    public Names names() {
+        return names;
+    }
+
+    /** Adds the API module of a service with these sources, and with a change of its usual POM. */
+    public void addApi(List<Skeleton.File> sources, UnaryOperator<String> pom) throws IOException {
+        if (Files.exists(
+                system.root().resolve(name, "src/main/java", names.packagePath(), "service"))) {
+            throw new Failure(
+                    "the system has a service named %s already; choose another name"
+                            .formatted(name));
+        }
+        var code = new ArrayList<>(sources);
+        code(skeleton(), "api/").stream()
+                .filter(it -> !it.path().endsWith(".java"))
+                .map(
+                        it ->
+                                new Skeleton.File(
+                                        it.path(),
+                                        sources.stream()
+                                                        .anyMatch(
+                                                                source ->
+                                                                        source.path()
+                                                                                .endsWith(".proto"))
+                                                ? it.content().replace("\nprotocols http\n", "\n")
+                                                : it.content()))
+                .forEach(code::add);
+        addModule(
+                name + SystemFolder.API,
+                code,
+                skeleton().listing("member-api-index").files().stream()
+                        .map(it -> new Skeleton.File(it.path(), pom.apply(it.content())))
+                        .toList());
+    }
+
+    /** Adds the module that serves those interfaces, still without sources. */
+    public void addProgram(String main, String settings) throws IOException {
+        addModule(
+                name,
+                List.of(),
+                program(
+                        main,
+                        FIRST_SERVICE_PORT,
+                        settings,
+                        List.of(Library.sibling(system.group(), name + SystemFolder.API))));
         LoginMark.addToMember(system, system.root().resolve(name), terminal);
     }
 

@@ -15,7 +15,14 @@ import io.doudou.postgres.Binaries;
 import io.doudou.postgres.SharedServer;
 import io.doudou.system.LocalPostgres;
 
+import org.jspecify.annotations.Nullable;
+
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.net.URLClassLoader;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -23,6 +30,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -41,6 +49,7 @@ public final class LocalDatabases implements AutoCloseable {
     private final String doudouVersion;
     private final Map<Path, SharedServer> servers = new HashMap<>();
     private final Set<String> created = new HashSet<>();
+    private @Nullable URLClassLoader libraries;
 
     public LocalDatabases(
             Shell shell, Terminal terminal, Map<String, String> environment, String doudouVersion) {
@@ -70,11 +79,7 @@ public final class LocalDatabases implements AutoCloseable {
                             + LocalPostgres.URL
                             + "orders");
         }
-        var folder =
-                SystemFolder.around(home)
-                        .map(SystemFolder::root)
-                        .orElse(home)
-                        .resolve(LocalPostgres.FOLDER);
+        var folder = folder(home);
         try {
             return Optional.of(database(folder, name.get()));
         } catch (IOException | SQLException failure) {
@@ -83,24 +88,87 @@ public final class LocalDatabases implements AutoCloseable {
         }
     }
 
+    private static Path folder(Path home) {
+        return SystemFolder.around(home)
+                .map(SystemFolder::root)
+                .orElse(home)
+                .resolve(LocalPostgres.FOLDER);
+    }
+
+    /** As {@link #provide}, for copies and resets. */
+    Optional<OwnedDatabase> owned(Path home, Settings settings) {
+        if (provide(home, settings).isEmpty()) {
+            return Optional.empty();
+        }
+        var name = LocalPostgres.database(settings.get(DatabaseOptions.URL).strip()).orElseThrow();
+        var folder = folder(home);
+        try {
+            var server =
+                    new DatabaseAddress(
+                            Objects.requireNonNull(servers.get(folder)).adminUrl("postgres"),
+                            "",
+                            "");
+            return Optional.of(
+                    new OwnedPostgres(
+                            name,
+                            folder.resolve("copies", name),
+                            server,
+                            Failure.ifInvalid(() -> DatabaseAddress.of(settings, home)),
+                            libraries()));
+        } catch (IOException failure) {
+            throw new Failure("cannot read the address of PostgreSQL: " + failure, failure);
+        }
+    }
+
+    /**
+     * Returns whether a server was killed or has lost its folder. {@link #provide} then starts
+     * another.
+     */
+    public boolean forgetStopped() {
+        var stopped = servers.values().stream().filter(it -> !isListening(it)).toList();
+        for (var server : stopped) {
+            terminal.warning("the project's PostgreSQL is gone, and starts again");
+            stop(server);
+            created.clear();
+        }
+        return servers.values().removeAll(stopped);
+    }
+
+    private static boolean isListening(SharedServer server) {
+        try {
+            var address = URI.create(server.url("postgres").substring("jdbc:".length()));
+            new Socket(InetAddress.ofLiteral(address.getHost()), address.getPort()).close();
+            return true;
+        } catch (IOException gone) {
+            return false;
+        }
+    }
+
+    /** The binaries and the driver, which Maven may have to download. */
+    private ClassLoader libraries() {
+        if (libraries == null) {
+            libraries =
+                    Libraries.loader(
+                            FileLibraries.of(environment, doudouVersion)
+                                    .of(List.of(Coordinates.ofModule("postgres")), shell, terminal)
+                                    .toRun());
+        }
+        return libraries;
+    }
+
     private String database(Path folder, String name) throws IOException, SQLException {
         var server = servers.get(folder);
         if (server != null && created.contains(server.url(name))) {
             return server.url(name);
         }
-        var jars =
-                FileLibraries.of(environment, doudouVersion)
-                        .of(List.of(Coordinates.ofModule("postgres")), shell, terminal)
-                        .toRun();
-        try (var libraries = Libraries.loader(jars)) {
-            if (server == null) {
-                server = start(folder, libraries);
-                servers.put(folder, server);
-            }
-            try (var connection =
-                    new DatabaseAddress(server.url("postgres"), "", "").connect(libraries)) {
-                createIfMissing(connection, name);
-            }
+
+        if (server == null) {
+            server = start(folder, libraries());
+            servers.put(folder, server);
+        }
+        try (var connection =
+                new DatabaseAddress(server.url("postgres"), "", "").connect(libraries())) {
+            createIfMissing(connection, name);
         }
         created.add(server.url(name));
         return server.url(name);
@@ -122,18 +190,27 @@ public final class LocalDatabases implements AutoCloseable {
         }
     }
 
+    private void stop(SharedServer server) {
+        try {
+            server.close();
+        } catch (NoSuchFileException deleted) {
+            // A server whose folder is gone ends itself within a minute.
+        } catch (IOException failure) {
+            terminal.warning("cannot stop PostgreSQL: " + failure);
+        }
+    }
+
     /** Also on a thread that Ctrl-C has interrupted. */
     @Override
     public void close() {
         boolean wasInterrupted = Thread.interrupted();
-        for (var server : servers.values()) {
-            try {
-                server.close();
-            } catch (IOException failure) {
-                terminal.warning("cannot stop PostgreSQL: " + failure.getMessage());
-            }
-        }
+        servers.values().forEach(this::stop);
         servers.clear();
+        try (var _ = libraries) {
+            libraries = null;
+        } catch (IOException failure) {
+            terminal.warning("cannot close the libraries of PostgreSQL: " + failure);
+        }
         if (wasInterrupted) {
             Thread.currentThread().interrupt();
         }

@@ -3,13 +3,17 @@ package io.doudou.cli.table;
 import static java.util.stream.Collectors.joining;
 
 import io.doudou.cli.project.Failure;
+import io.doudou.data.Dialect;
+import io.doudou.data.RequiredColumns;
 import io.doudou.data.schema.Catalog;
 import io.doudou.data.schema.Planner;
 import io.doudou.data.schema.Proposal;
+import io.doudou.data.schema.RecordDescription;
 import io.doudou.data.schema.Step;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -43,20 +47,11 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
     /** Replays the migrations in a scratch database, and compares that with the records. */
     public Proposal propose(ProjectTables tables, Planner.Terms terms) throws IOException {
         refuseMisnamed();
-        var scripts = new ArrayList<Script>();
-        for (var file : inOrder()) {
-            scripts.add(new Script(name(file), Files.readString(file)));
-        }
+        var scripts = scripts();
         return new ScratchDatabase(tables)
                 .use(
                         scratch -> {
-                            var replay = new Replay(scratch);
-                            var placeholders = new Placeholders(scratch, environment);
-                            for (var script : scripts) {
-                                replay.run(
-                                        script.name(),
-                                        placeholders.replace(script.name(), script.text()));
-                            }
+                            replay(scripts, scratch);
                             var catalog = Catalog.of(scratch);
                             var proposal =
                                     new Planner(catalog, terms)
@@ -70,7 +65,48 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
                         });
     }
 
+    /** The tables and columns of the records that the migrations do not create. */
+    List<String> missing(ProjectTables tables) throws IOException {
+        var scripts = scripts();
+        var dialect = Dialect.ofUrl(tables.address().url());
+        return new ScratchDatabase(tables)
+                .use(
+                        scratch -> {
+                            replay(scripts, scratch);
+                            var missing = new ArrayList<String>();
+                            for (var table : tables.records()) {
+                                var columns =
+                                        table.columns().stream()
+                                                .map(RecordDescription.Column::name)
+                                                .toList();
+                                missing.addAll(
+                                        new RequiredColumns(table.name(), columns)
+                                                .missingIn(scratch, dialect));
+                            }
+                            return missing;
+                        });
+    }
+
     private record Script(String name, String text) {}
+
+    private List<Script> scripts() throws IOException {
+        var scripts = new ArrayList<Script>();
+        for (var file : inOrder()) {
+            scripts.add(
+                    new Script(
+                            name(file),
+                            new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+        }
+        return scripts;
+    }
+
+    private void replay(List<Script> scripts, Connection scratch) throws SQLException {
+        var replay = new Replay(scratch);
+        var placeholders = new Placeholders(scratch, environment);
+        for (var script : scripts) {
+            replay.run(script.name(), placeholders.replace(script.name(), script.text()));
+        }
+    }
 
     private static void tryOut(Step step, Connection scratch) {
         try {

@@ -21,6 +21,9 @@ import java.util.regex.Pattern;
  */
 final class Replay {
 
+    /** Begins the message about a statement that has failed. */
+    static final String FAILURE = "cannot replay ";
+
     private static final Pattern OF_SERVER =
             Pattern.compile(
                     "(grant|revoke|flush|set (global|persist|@ @ global)|comment on"
@@ -109,7 +112,9 @@ final class Replay {
                             : "If tables are older than the first migration, put their SQL into "
                                     + MigrationFolder.BASELINE
                                     + ".";
-            throw failure(name, statement, ProjectTables.reason(refused), advice);
+            throw new Failure(
+                    failure(name, statement, ProjectTables.reason(refused), advice).message(),
+                    refused);
         }
     }
 
@@ -130,7 +135,7 @@ final class Replay {
         return new Failure(
                 String.join(
                         "\n",
-                        "cannot replay " + name + " in an empty database: " + reason,
+                        FAILURE + name + " in an empty database: " + reason,
                         statement.sql().indent(4).stripTrailing(),
                         advice));
     }

@@ -1,0 +1,64 @@
+package io.doudou.cli.run;
+
+import io.doudou.cli.table.DevelopmentDatabases;
+import io.doudou.cli.table.LocalDatabases;
+import io.doudou.option.Settings;
+
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Prepares the databases of a run for the code of each save. One thread uses it. */
+final class RunDatabases {
+
+    private final LocalDatabases servers;
+    private final DevelopmentDatabases databases;
+    private final Function<Path, Settings> settings;
+    private final Map<String, Runner.Code> newest = new HashMap<>();
+
+    /**
+     * @param settings those of the service in a folder
+     */
+    RunDatabases(
+            LocalDatabases servers,
+            DevelopmentDatabases databases,
+            Function<Path, Settings> settings) {
+        this.servers = servers;
+        this.databases = databases;
+        this.settings = settings;
+    }
+
+    /** Starts the project's PostgreSQL if the service names it, and returns whether it does. */
+    boolean provide(LocalService service) {
+        return servers.provide(service.home(), settings.apply(service.home())).isPresent();
+    }
+
+    /**
+     * @param stop ends the processes of a service, which the caller then starts again
+     */
+    void prepare(
+            List<LocalService> services,
+            Map<String, Runner.Code> built,
+            Consumer<LocalService> stop) {
+        newest.putAll(built);
+        boolean hasLostServer = !built.isEmpty() && servers.forgetStopped();
+        for (var service : services) {
+            // The new server may have another port and password, and no tables.
+            if (hasLostServer && provide(service)) {
+                stop.accept(service);
+            }
+            var code = (hasLostServer ? newest : built).get(service.name());
+            if (code != null) {
+                databases.prepare(
+                        service.home(),
+                        settings.apply(service.home()),
+                        code.load().folders().stream().map(Path::of).toList(),
+                        code.jars(),
+                        () -> stop.accept(service));
+            }
+        }
+    }
+}

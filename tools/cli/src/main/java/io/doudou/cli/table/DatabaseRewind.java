@@ -1,0 +1,178 @@
+package io.doudou.cli.table;
+
+import io.doudou.cli.cluster.Printable;
+import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
+import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.table.DatabaseCopies.Kind;
+import io.doudou.cli.table.MigrationHistory.Entry;
+import io.doudou.cli.table.MigrationHistory.State;
+
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Brings a development database into a state from which the migration files can run. The service
+ * itself runs them, as it does in production.
+ *
+ * <p>The database is copied before new migrations. When it has run one that the files no longer
+ * have, the newest copy that fits the files replaces it. Nothing is replaced before it was copied
+ * too.
+ *
+ * @param service its name in messages
+ */
+record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal) {
+
+    /** For a project with earlier defaults, whose database stays as it is. */
+    void report(MigrationHistory files) throws IOException, SQLException {
+        var conflicts = database.history().conflictsWith(files);
+        if (!conflicts.isEmpty()) {
+            warn(conflicts, "only the defaults of 0.6.0 take migrations back");
+        }
+    }
+
+    void follow(MigrationHistory files) throws IOException, SQLException {
+        try (var _ = lock()) {
+            var history = database.history();
+            if (history.has(State.UNCLEAR)) {
+                terminal.warning(
+                        "the migration history of "
+                                + service
+                                + " was repaired by hand, so nothing is taken back until: doudou db"
+                                + " reset");
+                return;
+            }
+            boolean isUnfinished = isUnfinished(history);
+            if (isUnfinished || !history.conflictsWith(files).isEmpty()) {
+                takeBack(history, files, isUnfinished);
+            } else if (history.pendingOf(files).isEmpty()) {
+                forgetAttempt();
+            } else {
+                var _ = copies().add(Kind.BEFORE, history);
+                files.write(attempt());
+            }
+            copies().prune();
+        }
+    }
+
+    /** Whether the last migrations have failed, or their process was killed. */
+    private boolean isUnfinished(MigrationHistory history) throws IOException {
+        if (!Files.exists(attempt())) {
+            return false;
+        }
+        var attempted = MigrationHistory.read(attempt());
+        return !history.pendingOf(attempted).isEmpty()
+                && history.conflictsWith(attempted).stream()
+                        .allMatch(it -> it.state() == State.FAILED);
+    }
+
+    private void takeBack(MigrationHistory history, MigrationHistory files, boolean isUnfinished)
+            throws IOException, SQLException {
+        var fitting =
+                copies().newestFirst().stream()
+                        .filter(
+                                it ->
+                                        it.kind() != Kind.UNFINISHED
+                                                && it.history().conflictsWith(files).isEmpty())
+                        .findFirst();
+        if (fitting.isEmpty()) {
+            warn(history.conflictsWith(files), "there is no copy from before that");
+            return;
+        }
+        var copy = fitting.get();
+        if (!database.rollsBackMigrations() || !copy.history().equals(history)) {
+            int kept = copies().add(isUnfinished ? Kind.UNFINISHED : Kind.REPLACED, history);
+            database.restore(copy.number());
+            var undone =
+                    history.entries().stream()
+                            .filter(it -> !copy.history().entries().contains(it))
+                            .toList();
+            terminal.line(
+                    "doudou: took back %s in the database of %s, with all rows written since"
+                            .formatted(names(undone), service));
+            nameCopy(kept);
+        }
+        files.write(attempt());
+    }
+
+    private void warn(List<Entry> conflicts, String reason) {
+        terminal.warning(
+                "the database of %s has run %s, which does not fit the files, and %s; for an empty database, run in its folder: doudou db reset"
+                        .formatted(service, names(conflicts), reason));
+    }
+
+    private static String names(List<Entry> migrations) {
+        return migrations.isEmpty()
+                ? "an unfinished migration"
+                : Printable.of(
+                        migrations.stream().map(Entry::fileName).collect(Collectors.joining(", ")));
+    }
+
+    /** Empties the database, or gives it the content of a copy. */
+    void reset(Optional<Integer> copy) throws IOException, SQLException {
+        try (var _ = lock()) {
+            var numbers = copies().newestFirst().stream().map(DatabaseCopies.Copy::number).toList();
+            if (copy.isPresent() && !numbers.contains(copy.get())) {
+                throw Failure.usageError(
+                        "%s has no copy %s; its copies are %s"
+                                .formatted(service, copy.get(), numbers));
+            }
+            int kept = copies().add(Kind.REPLACED, database.history());
+            forgetAttempt();
+            if (copy.isPresent()) {
+                database.restore(copy.get());
+            } else {
+                database.clear();
+            }
+            terminal.line(
+                    "The database of %s is %s; the next start applies the migrations."
+                            .formatted(service, copy.map(it -> "copy " + it).orElse("empty")));
+            nameCopy(kept);
+            copies().prune();
+        }
+    }
+
+    private void nameCopy(int number) {
+        terminal.line(
+                terminal.dim(
+                        "  To undo that, with the earlier files: doudou db reset --to " + number));
+    }
+
+    /** A service may now run on the database as it is. */
+    void forgetAttempt() throws IOException {
+        Files.deleteIfExists(attempt());
+    }
+
+    /** Lists the files that the service was last started with, until they are known to have run. */
+    private Path attempt() {
+        return database.folder().resolve("attempt");
+    }
+
+    private DatabaseCopies copies() {
+        return new DatabaseCopies(database);
+    }
+
+    /** Commands take turns. The lock ends with the channel. */
+    private FileChannel lock() throws IOException {
+        FileTree.write(database.folder().resolve(".gitignore"), "*\n");
+        var channel =
+                FileChannel.open(
+                        database.folder().resolve("lock"),
+                        StandardOpenOption.CREATE,
+                        StandardOpenOption.WRITE);
+        try {
+            var _ = channel.lock();
+            return channel;
+        } catch (IOException failure) {
+            channel.close();
+            throw failure;
+        }
+    }
+}

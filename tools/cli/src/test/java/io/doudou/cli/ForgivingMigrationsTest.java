@@ -1,0 +1,238 @@
+package io.doudou.cli;
+
+import static io.doudou.cli.MigratingProject.adding;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.Libraries;
+import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.table.DevelopmentDatabases;
+import io.doudou.cli.table.LocalDatabases;
+import io.doudou.data.DatabaseAddress;
+import io.doudou.data.ProjectMigrations;
+import io.doudou.data.StatementRefused;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.io.IOException;
+import java.io.StringWriter;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** The development database follows the files, with the real Flyway, H2 and PostgreSQL. */
+@Tag("system")
+@Timeout(600)
+class ForgivingMigrationsTest {
+
+    static final String COLUMNS =
+            "select column_name from information_schema.columns where table_name = 'note' order by"
+                    + " ordinal_position";
+    static final String ROWS = "select id from note order by id";
+
+    private final StringWriter output = new StringWriter();
+    private final Terminal terminal = CommandRun.terminal(output);
+    @TempDir private Path folder;
+    private MigratingProject project;
+    private LocalDatabases servers;
+    private URLClassLoader libraries;
+
+    private void create(String kind) throws IOException {
+        project = MigratingProject.create(folder, kind);
+        servers =
+                new LocalDatabases(
+                        new ProjectShell(), terminal, project.environment(), Version.number());
+        libraries =
+                Libraries.loader(
+                        Stream.concat(Stream.of(project.resources()), project.jars().stream())
+                                .toList());
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        servers.close();
+        libraries.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"h2", "postgresql"})
+    void theUsualMistakesCostOnlyTheRowsSinceTheirMigration(String kind) throws Exception {
+        create(kind);
+        start();
+        sql("insert into note values (1)");
+
+        project.write("V2__tag.sql", "");
+        start();
+        project.write("V2__tag.sql", adding("half") + "alter tab");
+        assertThatThrownBy(this::start).isInstanceOf(StatementRefused.class);
+        project.write("V2__tag.sql", "\uFEFF-- größer\n" + adding("tag"));
+        startsWith("id, tag", "1");
+        assertThat(output.toString()).contains("took back V2__tag.sql");
+        sql("insert into note (id) values (2)");
+        startsWith("id, tag", "1, 2");
+
+        // A slip in an old file, which is undone.
+        project.write("V1__first.sql", "x" + MigratingProject.FIRST);
+        assertThatThrownBy(this::start).isInstanceOf(StatementRefused.class);
+        project.write("V1__first.sql", MigratingProject.FIRST);
+        startsWith("id, tag", "1, 2");
+
+        project.remove("V2__tag.sql");
+        project.write("V10__other_branch.sql", adding("gift"));
+        startsWith("id, gift", "1");
+        project.write("V2_1__merged.sql", adding("coupon"));
+        project.write("R__view.sql", "create or replace view ids as select id from note");
+        startsWith("id, coupon, gift", "1");
+        sql("insert into note (id) values (3)");
+        project.write(
+                "R__view.sql", "create or replace view ids as select id from note where id > 0");
+        startsWith("id, coupon, gift", "1, 3");
+
+        var reset = project.run("db reset").output();
+        startsWith("id, coupon, gift", "");
+        assertThat(project.run("db reset --to 999").output()).contains("has no copy 999");
+        assertThat(project.run(reset.substring(reset.indexOf("db reset --to")).strip()).status())
+                .isZero();
+        startsWith("id, coupon, gift", "1, 3");
+        assertThat(
+                        FileTree.files(
+                                project.home()
+                                        .resolve(
+                                                kind.equals("h2")
+                                                        ? "data/copies"
+                                                        : "data/postgres/copies")))
+                .filteredOn(it -> it.toString().endsWith("REPLACED"))
+                .hasSize(3);
+    }
+
+    @Test
+    void theHalfMigrationOfAKilledServiceIsTakenBack() throws Exception {
+        create("h2");
+        start();
+        project.write("V2__tag.sql", adding("tag") + adding("more"));
+        prepare();
+        sql(adding("tag"));
+
+        startsWith("id, tag, more", "");
+    }
+
+    @Test
+    void theRowsComeBackWhenManySavesAreUndone() throws Exception {
+        create("h2");
+        start();
+        sql("insert into note values (1)");
+        for (int save = 0; save < 5; save++) {
+            project.write("V1__first.sql", MigratingProject.FIRST + " -- " + save);
+            start();
+        }
+
+        project.write("V1__first.sql", MigratingProject.FIRST);
+        startsWith("id", "1");
+    }
+
+    @Test
+    void anyOtherDatabaseStaysAsItIs() throws Exception {
+        create("h2");
+        project.useDatabase("jdbc:h2:" + folder.resolve("other"));
+
+        editStopsTheStartAndKeepsTheRows();
+        assertThat(project.run("db reset").output()).contains("not the project's own database");
+        assertThat(sql(ROWS)).isEqualTo("1");
+    }
+
+    @Test
+    void earlierDefaultsOnlyWarn() throws Exception {
+        create("h2");
+        var pom = project.home().resolve("pom.xml");
+        Files.writeString(
+                pom, Files.readString(pom).replaceFirst("(<doudou.defaults>)[^<]*", "$10.5.0"));
+
+        editStopsTheStartAndKeepsTheRows();
+        assertThat(output.toString()).contains("V1__first.sql", "doudou db reset");
+    }
+
+    private void editStopsTheStartAndKeepsTheRows() throws Exception {
+        start();
+        sql("insert into note values (1)");
+        project.write("V1__first.sql", MigratingProject.FIRST + adding("tag"));
+
+        assertThatThrownBy(this::start)
+                .hasMessageContaining("doudou ddl migration")
+                .hasMessageNotContaining("repair");
+        assertThat(sql(ROWS)).isEqualTo("1");
+    }
+
+    @Test
+    void aForgottenOrHalfTypedMigrationIsNotPacked() throws Exception {
+        create("h2");
+        project.declare(List.of("tag"));
+        var forgotten = project.run("svc pack --no-cache");
+        assertThat(forgotten.output()).contains("the column note.tag", "doudou ddl migration");
+        assertThat(forgotten.status()).isOne();
+
+        project.write("V2__half.sql", adding("tag") + "alter tab");
+        assertThat(project.run("svc pack --no-cache").status()).isOne();
+
+        project.remove("V2__half.sql");
+        project.write("V2__tag.sql", adding("tag") + adding("further"));
+        var packed = project.run("svc pack --no-cache");
+        assertThat(packed.status()).as(packed.output()).isZero();
+        assertThat(packed.output()).doesNotContain("migration");
+    }
+
+    private void startsWith(String columns, String rows) throws SQLException {
+        start();
+        assertThat(sql(COLUMNS)).as(output.toString()).isEqualTo(columns);
+        assertThat(sql(ROWS)).as(output.toString()).isEqualTo(rows);
+    }
+
+    private void start() {
+        prepare();
+        ProjectMigrations.apply(address(), libraries);
+    }
+
+    private void prepare() {
+        new DevelopmentDatabases(servers, terminal, Map.of())
+                .prepare(
+                        project.home(),
+                        project.settings(),
+                        List.of(project.resources()),
+                        project.jars(),
+                        () -> {});
+    }
+
+    private DatabaseAddress address() {
+        return new DatabaseAddress(
+                DatabaseAddress.of(project.settings(), project.home())
+                        .url()
+                        .replace(";AUTO_SERVER=TRUE", ""),
+                "",
+                "");
+    }
+
+    private String sql(String sql) throws SQLException {
+        try (var connection = address().connect(libraries);
+                var statement = connection.createStatement()) {
+            var values = new ArrayList<String>();
+            if (statement.execute(sql)) {
+                for (var rows = statement.getResultSet(); rows.next(); ) {
+                    values.add(rows.getString(1));
+                }
+            }
+            return String.join(", ", values);
+        }
+    }
+}
