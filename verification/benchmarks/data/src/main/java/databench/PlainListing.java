@@ -10,6 +10,6 @@ import java.math.BigDecimal;
 
 /** As {@link Listing}, for a program that writes the condition by hand. */
 @Shared
-@Table(indexes = @Index(columnList = "merchant"))
+@Table(indexes = @Index(columnList = "merchant, id", unique = true))
 public record PlainListing(
         @Id long id, String merchant, String title, BigDecimal price, int stock) {}

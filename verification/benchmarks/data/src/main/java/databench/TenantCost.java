@@ -32,7 +32,8 @@ record TenantCost(String url, int rounds) {
         var address = ofPlainUser();
         try (var guarded = Database.at(address);
                 var plain = Database.at(address)) {
-            Tables.update(plain, Listing.class, PlainListing.class);
+            Tables.update(guarded, Listing.class);
+            Tables.update(plain, PlainListing.class);
             var listings = ListingDao.of(guarded);
             var byHand = PlainListingDao.of(plain);
             var rows =

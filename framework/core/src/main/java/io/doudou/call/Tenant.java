@@ -76,7 +76,8 @@ public final class Tenant {
         }
         throw new IllegalStateException(
                 "this work has no tenant: run it with Tenant.of(id).run(...), or across all with"
-                        + " Tenant.ALL.run(...)"
+                        + " Tenant.ALL.run(...); for events and tasks from before tenants, set"
+                        + " GDD_EVENTS_TENANT"
                         + (scope.hasCaller()
                                 ? ""
                                 : "; a thread that works for a handler gets its tenant from"

@@ -41,11 +41,13 @@ final class MigrationsOfAllTenants implements InvocationHandler {
     public @Nullable Object invoke(Object proxy, Method method, Object[] arguments)
             throws Throwable {
         return switch (method.getName()) {
-            case "supports" -> ((Enum<?>) arguments[0]).name().equals("BEFORE_EACH_MIGRATE");
+            case "supports" ->
+                    ((Enum<?>) arguments[0]).name().matches("(BEFORE|AFTER)_EACH_MIGRATE");
             case "canHandleInTransaction" -> true;
             case "getCallbackName", "toString" -> "all tenants";
             case "handle" ->
-                    open(
+                    set(
+                            ((Enum<?>) arguments[0]).name().startsWith("BEFORE") ? "*" : "",
                             (Connection)
                                     method.getParameterTypes()[1]
                                             .getMethod("getConnection")
@@ -57,17 +59,26 @@ final class MigrationsOfAllTenants implements InvocationHandler {
         };
     }
 
-    /** Only a migration without a transaction needs it for the whole session. */
-    private static boolean open(Connection connection) throws SQLException {
+    /**
+     * Only a migration without a transaction needs it for the whole session, which a pooler hands
+     * to the next client.
+     */
+    private static boolean set(String tenant, Connection connection) throws SQLException {
         boolean isLocal = !connection.getAutoCommit();
+        if (isLocal && tenant.isEmpty()) {
+            // Deferred triggers still need it.
+            return false;
+        }
         return (isLocal
                         || Jdbc.exists(
                                 connection,
                                 "select 1 from pg_policy where polname like 'doudou_tenant%'"))
                 && Jdbc.execute(
                         connection,
-                        "set %s %s = '*'"
+                        "set %s %s = '%s'"
                                 .formatted(
-                                        isLocal ? "local" : "session", TenantConnection.SETTING));
+                                        isLocal ? "local" : "session",
+                                        TenantConnection.SETTING,
+                                        tenant));
     }
 }

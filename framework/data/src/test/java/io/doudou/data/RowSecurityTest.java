@@ -25,11 +25,13 @@ import org.apache.ibatis.session.Configuration;
 import org.apache.ibatis.session.SqlSessionFactoryBuilder;
 import org.apache.ibatis.transaction.jdbc.JdbcTransactionFactory;
 import org.flywaydb.core.Flyway;
+import org.flywaydb.database.postgresql.PostgreSQLConfigurationExtension;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.postgresql.PGConnection;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -254,6 +256,31 @@ class RowSecurityTest {
             flyway.load().migrate();
 
             assertThat(Tenant.ALL.call(() -> texts(database))).containsExactly("OF A", "OF B");
+        }
+    }
+
+    @Test
+    void aMigrationWithoutATransactionLeavesNoSettingInItsSession() throws Exception {
+        try (var _ = openAsOwner()) {
+            Files.writeString(
+                    folder.resolve("V2__shout.sql"), "update note set text = upper(text);");
+            Files.writeString(folder.resolve("V2__shout.sql.conf"), "executeInTransaction=false");
+            try (var source =
+                    new SingleConnectionDataSource(
+                            url.replace("user=postgres", "user=" + owner), true)) {
+                var flyway =
+                        Flyway.configure()
+                                .dataSource(source)
+                                .locations("filesystem:" + folder)
+                                .baselineOnMigrate(true);
+                flyway.getConfigurationExtension(PostgreSQLConfigurationExtension.class)
+                        .setTransactionalLock(false);
+                MigrationsOfAllTenants.addTo(flyway, Flyway.class.getClassLoader());
+
+                assertThat(flyway.load().migrate().migrationsExecuted).isOne();
+                assertThatThrownBy(() -> texts(source.getConnection()))
+                        .hasMessageContaining("tenant_is_missing");
+            }
         }
     }
 

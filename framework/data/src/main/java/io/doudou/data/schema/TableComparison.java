@@ -37,6 +37,7 @@ final class TableComparison {
 
     void plan() throws SQLException {
         compareKey();
+        warnOfNewTenants();
         columns.addAndChange();
         if (sides.planning().dialect() != Dialect.SQLITE
                 && !found.comment().equals(sides.comment(found.comment(), wanted.comment()))) {
@@ -76,6 +77,26 @@ final class TableComparison {
                             .formatted(wanted.name(), actual, desired));
         } else if (!actual.equalsIgnoreCase(desired)) {
             draft.keep("the order of the primary key of %s: (%s)".formatted(wanted.name(), actual));
+        }
+    }
+
+    /**
+     * A table that had tenants has an index that begins with them. PostgreSQL's policy stops such
+     * versions.
+     */
+    private void warnOfNewTenants() {
+        var tenant = sides.planning().tenantOf(wanted.name());
+        if (tenant.isPresent()
+                && found.hasRows()
+                && sides.planning().dialect() != Dialect.POSTGRES
+                && wanted.indexes().stream()
+                        .anyMatch(it -> it.definition().names().contains(tenant.get()))
+                && !found.key().contains(tenant.get())
+                && found.indexes().stream()
+                        .noneMatch(it -> it.definition().names().contains(tenant.get()))) {
+            draft.warn(
+                    "versions of the program without @TenantId show all rows of %s to each tenant: stop them before you admit a second one"
+                            .formatted(wanted.name()));
         }
     }
 

@@ -129,6 +129,19 @@ class TenantUpgradeTest {
                 .contains("changed its @TenantId");
     }
 
+    @Test
+    void withoutRowSecurityTheMigrationToTenantsWarnsOfEarlierVersions() throws Exception {
+        try (var connection = DriverManager.getConnection(Databases.create(Dialect.H2))) {
+            Jdbc.execute(
+                    connection,
+                    "create table customer (id bigint primary key, org varchar(255) not null)");
+            var planner = new Planner(Catalog.of(connection), new Planner.Terms(true, Map.of()));
+
+            assertThat(planner.proposeMigration(descriptions(NEW)).warnings())
+                    .anyMatch(it -> it.contains("show all rows of customer"));
+        }
+    }
+
     private static Contract contract(Sources sources) throws Exception {
         return Contract.parse(sources.resource("META-INF/doudou/contracts/saas.Customer"));
     }

@@ -43,7 +43,9 @@ final class CompiledRecords extends ClassLoader {
                         .map(Path::of)
                         .toList();
         try (var javac = new Javac()) {
-            var compiled = javac.compile(sources, libraries, List.of(), List.of());
+            var compiled =
+                    javac.compile(
+                            sources, libraries, List.of(), List.of("-Adoudou.defaults=0.6.0"));
             assertThat(compiled.errors()).isEmpty();
             classes = compiled.classes();
         }
