@@ -7,10 +7,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.app.Application;
 import io.doudou.app.TestSystem;
+import io.doudou.call.Tenant;
 import io.doudou.fault.Fault;
 import io.doudou.option.Settings;
 import io.doudou.testkit.Fake;
 import io.doudou.testkit.ManualTicker;
+import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,18 @@ class QuotesTest {
     @BeforeEach
     void priceTea() {
         teaCosts(100);
+    }
+
+    @Test
+    void eachTenantHasItsOwnEntries() {
+        try (var cached =
+                new CachedPrices(
+                        _ -> Long.parseLong(Tenant.current().id()),
+                        Duration.ofHours(1),
+                        Ticker.system())) {
+            assertThat(Tenant.of("7").call(() -> cached.getCents("tea"))).isEqualTo(7);
+            assertThat(Tenant.of("8").call(() -> cached.getCents("tea"))).isEqualTo(8);
+        }
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.doudou.data;
 
 import io.doudou.data.schema.Tables;
-import io.doudou.data.sql.Jdbc;
 import io.doudou.option.Settings;
 import io.doudou.release.ProjectDefaults;
 import io.doudou.testkit.DatabaseServer;
@@ -9,8 +8,6 @@ import io.doudou.testkit.DatabaseServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.sql.DriverManager;
-import java.sql.SQLException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.UUID;
@@ -55,18 +52,9 @@ public final class Databases {
 
     /** As {@link #create}, on PostgreSQL for an owner whom row security binds. */
     public static String forTenants(Dialect dialect) {
-        var url = create(dialect);
-        if (dialect != Dialect.POSTGRES) {
-            return url;
-        }
-        var owner = "owner_" + UUID.randomUUID().toString().replace("-", "");
-        try (var admin = DriverManager.getConnection(url)) {
-            Jdbc.execute(
-                    admin, "create user %1$s; grant all on schema public to %1$s".formatted(owner));
-        } catch (SQLException failure) {
-            throw new IllegalStateException(failure);
-        }
-        return url.replace("user=postgres", "user=" + owner);
+        return dialect == Dialect.POSTGRES
+                ? server(dialect).newDatabaseForTenants()
+                : create(dialect);
     }
 
     /** A new database on MariaDB or MySQL, for a user whom {@code read_only} binds. */

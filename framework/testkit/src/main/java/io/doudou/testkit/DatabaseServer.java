@@ -225,6 +225,20 @@ public final class DatabaseServer implements AutoCloseable {
         return url.replace("DATABASE", name);
     }
 
+    /**
+     * As {@link #newDatabase}, for tables with tenants. On PostgreSQL its user is an ordinary
+     * owner, because row security does not bind a superuser.
+     */
+    public String newDatabaseForTenants() {
+        if (!url.startsWith("jdbc:postgresql")) {
+            return newDatabase();
+        }
+        var name = "test_" + databases.incrementAndGet();
+        execute("create user " + name);
+        execute("create database %1$s owner %1$s".formatted(name));
+        return url.replace("DATABASE", name).replace("user=postgres", "user=" + name);
+    }
+
     /** Runs a statement as the administrator. */
     public void execute(String sql) {
         try (var connection = DriverManager.getConnection(adminUrl());
