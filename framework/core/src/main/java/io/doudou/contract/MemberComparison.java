@@ -215,14 +215,40 @@ final class MemberComparison {
         var after = new ArrayList<>(now.encodings());
         before.removeAll(List.of(Member.READ_ONLY, Member.WRITE_ONLY));
         after.removeAll(List.of(Member.READ_ONLY, Member.WRITE_ONLY));
+        before.removeIf(Conversions::isOne);
+        after.removeIf(Conversions::isOne);
         if (!before.equals(after)) {
             compareAttribute(old, now, Attribute.ENCODING);
+        } else if (old.kind() == Member.Kind.COLUMN) {
+            compareConversions(old, now);
         } else if (!old.encodings().equals(now.encodings())) {
             var change = Attribute.ENCODING.change(old.attributes(), now.attributes());
             var uses =
                     match.uses().stream()
                             .filter(use -> old.travelsIn(use.role()) != now.travelsIn(use.role()));
             breaks.accept(found.of(old, now, change, "", Direction.BOTH).with(uses.toList()));
+        }
+    }
+
+    private void compareConversions(Member old, Member now) {
+        var before = Conversions.converter(old);
+        var after = Conversions.converter(now);
+        var recoded = Conversions.recoded(old, now);
+        if (!before.equals(after)) {
+            report(
+                    old,
+                    now,
+                    "changed its converter from %s to %s".formatted(before, after),
+                    "Use a new column, unless the stored values keep their meaning, as with a"
+                            + " converter that was there before the defaults of 0.6.0",
+                    Direction.BOTH);
+        } else if (!recoded.isEmpty()) {
+            report(
+                    old,
+                    now,
+                    "changed the codes of " + String.join(", ", recoded),
+                    "Keep each constant's code",
+                    Direction.BOTH);
         }
     }
 

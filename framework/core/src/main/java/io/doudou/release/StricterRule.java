@@ -233,7 +233,12 @@ public enum StricterRule {
             "0.6.0",
             "with tenants: a table without @TenantId or @Shared, a natural key without the tenant,"
                 + " a database user that bypasses row security, and SQL that nothing limits to the"
-                + " tenant; unique and foreign keys include the tenant");
+                + " tenant; unique and foreign keys include the tenant"),
+    RULES_IN_STATEMENTS(
+            "0.6.0",
+            "at run time: an update or delete without a filter, a bound value against a constraint,"
+                + " and a calculation with a converted number; a jOOQ update sets the version and"
+                + " the audit columns");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

@@ -43,6 +43,10 @@ final class ColumnBinding<T> implements Binding<Object, T> {
         return base.asConvertedDataType(new ColumnBinding<>(base, type, javaType));
     }
 
+    boolean isArray() {
+        return type instanceof ArrayType;
+    }
+
     @Override
     public Converter<Object, T> converter() {
         return converter;

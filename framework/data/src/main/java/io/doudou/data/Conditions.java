@@ -4,6 +4,7 @@ import io.doudou.api.Api;
 
 import org.jooq.Condition;
 import org.jooq.impl.DSL;
+import org.jooq.impl.QOM;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Optional;
@@ -11,7 +12,8 @@ import java.util.function.Function;
 
 /**
  * Conditions for filters that a caller may leave out. An absent filter is ignored by {@code and}
- * and {@code or}; alone it matches every row, also in an update or a delete.
+ * and {@code or}; alone it matches every row of a query. An update or a delete refuses that, from
+ * the defaults of 0.6.0 on.
  *
  * <pre>{@code
  * books.select(ifPresent(author, BOOK.AUTHOR::eq).and(ifNotNull(maxPrice, BOOK.PRICE::le)));
@@ -30,5 +32,24 @@ public final class Conditions {
     /** The condition for the value; none if it is null. */
     public static <T> Condition ifNotNull(@Nullable T value, Function<T, Condition> condition) {
         return value == null ? DSL.noCondition() : condition.apply(value);
+    }
+
+    /**
+     * Says that an update or a delete is meant for every row. jOOQ's {@code trueCondition()} does
+     * not, because an empty list of filters gives that too.
+     */
+    public static Condition allRows() {
+        return DSL.inline(1).eq(DSL.inline(1));
+    }
+
+    /** Whether a condition has no filter, and does not ask for all rows either. */
+    static boolean isAbsent(@Nullable Condition where) {
+        return switch (where) {
+            case null -> true;
+            case QOM.And both -> isAbsent(both.$arg2()) && isAbsent(both.$arg1());
+            default ->
+                    where instanceof org.jooq.True
+                            || DSL.noCondition().getClass().isInstance(where);
+        };
     }
 }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.function.Function;
 
 /**
@@ -58,8 +59,10 @@ final class ConvertedType<S, T> extends ColumnType<T> {
     @Override
     DataType<T> jooq() {
         var base = stored.jooq();
-        return base.asConvertedDataType(
-                Converter.ofNullable(base.getType(), type, this::converted, write));
+        Converter<S, T> exact = Converter.ofNullable(base.getType(), type, this::converted, write);
+        return type == Duration.class
+                ? WrappedBinding.typed(base, exact)
+                : base.asConvertedDataType(exact);
     }
 
     private T converted(S value) {

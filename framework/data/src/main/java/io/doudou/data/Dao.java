@@ -239,7 +239,7 @@ public abstract class Dao<R, K> {
 
     /**
      * Begins a jOOQ update of this table that increments the version, for values that the database
-     * computes. It does not check the record's validation constraints.
+     * computes. Validation constraints apply only to the values that it binds.
      *
      * <pre>{@code
      * int rows = products.updating()
@@ -274,7 +274,12 @@ public abstract class Dao<R, K> {
         return tree == null ? rows.delete(key) : tree.delete(key);
     }
 
-    /** Deletes all rows that match the condition, and returns their number. */
+    /**
+     * Deletes all rows that match the condition, and returns their number.
+     *
+     * @throws StatementRefused with the defaults of 0.6.0, if all its filters are absent; see
+     *     {@link Conditions#allRows}
+     */
     public final int deleteWhere(Condition where) {
         requireUnowned();
         return tree == null ? byCondition().changes().delete(where) : tree.deleteWhere(where);

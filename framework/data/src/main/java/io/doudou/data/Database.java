@@ -199,11 +199,16 @@ public final class Database implements Resource {
     public DSLContext jooq() {
         var context = jooq;
         if (context == null) {
+            var rules = new UpdateRules(statements);
             context =
                     JooqSession.open(
                             transactions,
                             others -> new RecordMappers(this, others),
-                            new InexactColumns(dialect(), statements::reportQuery));
+                            List.of(
+                                    new InexactColumns(dialect(), statements::reportQuery),
+                                    rules.keptStatements()),
+                            new RecodedColumns(statements::reportRule),
+                            rules);
             jooq = context;
         }
         return context;

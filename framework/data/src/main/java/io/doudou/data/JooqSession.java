@@ -10,12 +10,14 @@ import org.jooq.ExecuteContext;
 import org.jooq.ExecuteListener;
 import org.jooq.RecordMapperProvider;
 import org.jooq.Select;
+import org.jooq.VisitListener;
 import org.jooq.impl.DSL;
 import org.jooq.impl.DefaultConfiguration;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.function.UnaryOperator;
 
 /**
@@ -31,14 +33,15 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
     static DSLContext open(
             Transactions transactions,
             UnaryOperator<RecordMapperProvider> mappers,
-            ExecuteListener checks) {
-        var configuration = configuration(transactions, true);
+            List<ExecuteListener> checks,
+            VisitListener... rules) {
+        var configuration = configuration(transactions, true, rules);
         configuration.set(mappers.apply(configuration.recordMapperProvider()));
         configuration.setAppending(
                 ExecuteListener.onExecuteStart(JooqSession::noteLoan)
                         .onEnd(JooqSession::requireNotLeftOpen));
         configuration.set(new OwnConversions(configuration.converterProvider()));
-        configuration.setAppending(checks);
+        checks.forEach(configuration::setAppending);
         configuration.setAppending(LazyQueries.check());
         configuration.setAppending(TenantQueries.keptStatements());
 
@@ -47,12 +50,13 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
     }
 
     /** The context for the SQL of DAOs, which begins no transaction. */
-    static DSLContext openForDaos(Transactions transactions) {
-        return DSL.using(configuration(transactions, false));
+    static DSLContext openForDaos(Transactions transactions, VisitListener... rules) {
+        return DSL.using(configuration(transactions, false, rules));
     }
 
-    private static Configuration configuration(Transactions transactions, boolean isGuarded) {
-        var configuration = configuration(transactions.connections().dialect());
+    private static Configuration configuration(
+            Transactions transactions, boolean isGuarded, VisitListener... rules) {
+        var configuration = configuration(transactions.connections().dialect(), rules);
         configuration.set(new JooqSession(transactions, null, isGuarded));
         configuration.set(new JooqTransactions(transactions));
         var connections = transactions.connections();
@@ -75,12 +79,14 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
         return configuration;
     }
 
-    private static Configuration configuration(Dialect dialect) {
+    private static Configuration configuration(Dialect dialect, VisitListener... rules) {
         disableBanner();
         var configuration = new DefaultConfiguration().set(dialect.jooq());
+        // These come first, to see the statement as the program has written it.
+        configuration.set(rules).setAppending(new ListSearch(dialect));
 
         if (dialect == Dialect.SQLITE) {
-            configuration.set(new SqliteExpressions());
+            configuration.setAppending(new SqliteExpressions());
         }
         // Any query may be the first to name a table with tenants.
         return configuration.setAppending(new TenantQueries(dialect));
@@ -151,11 +157,12 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
     }
 
     /** A jOOQ context on one connection, which throws jOOQ's own exceptions. */
-    static DSLContext on(Connection connection, Connections connections) {
+    static DSLContext on(Connection connection, Connections connections, VisitListener... rules) {
         var parts =
                 new UncheckedParts(
                         connections.tenants(), connections.dialect(), work -> work.on(connection));
-        return DSL.using(configuration(connections.dialect()).set(connection).setAppending(parts));
+        return DSL.using(
+                configuration(connections.dialect(), rules).set(connection).setAppending(parts));
     }
 
     /**

@@ -55,7 +55,8 @@ final class NumberType<T> extends ColumnType<T> {
             // The server reads the text of a float as a double, which then equals no stored float.
             statement.setDouble(index, number);
         } else {
-            setter.to(statement, index, value);
+            // Whether SQLite keeps the sign of zero depends on its version.
+            setter.to(statement, index, dialect == Dialect.SQLITE ? stored(value, dialect) : value);
         }
     }
 

@@ -3,7 +3,6 @@ package io.doudou.data;
 import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.OrderField;
-import org.jooq.impl.QOM;
 import org.jspecify.annotations.Nullable;
 
 import java.sql.PreparedStatement;
@@ -59,32 +58,11 @@ final class PlainStatements {
 
     /** A query as SQL with its values; null when jOOQ has to write it. */
     @Nullable PlainStatement of(Condition where, OrderField<?>... order) {
-        if (hasArrays) {
-            refuseTextSearch(where);
-        }
+        if (hasArrays) {}
         var query = new PlainQuery(columns);
         return query.read(ofTenant(where), order)
                 ? new PlainStatement(sql(query), query.values(), dialect)
                 : null;
-    }
-
-    /** jOOQ takes an array column for a text, in which {@code contains} would find nothing. */
-    private void refuseTextSearch(Condition where) {
-        switch (where) {
-            case QOM.CombinedCondition<?> both -> {
-                refuseTextSearch(both.$arg1());
-                refuseTextSearch(both.$arg2());
-            }
-            case QOM.Not not -> refuseTextSearch(not.$arg1());
-            case QOM.Contains<?> search
-                    when columns.containsKey(search.$arg1())
-                            && table.columns().get(columns.get(search.$arg1())).type()
-                                    instanceof ArrayType ->
-                    throw new IllegalArgumentException(
-                            "contains cannot search the array %s: on PostgreSQL, write condition(\"{0} = any({1})\", val(element), column)"
-                                    .formatted(search.$arg1().getName()));
-            default -> {}
-        }
     }
 
     /** In jOOQ's own SQL, {@link TenantQueries} adds this condition. */

@@ -17,6 +17,10 @@ final class PlainValues {
     /** The class of the values that those of a field stand for. */
     static Class<?> type(Field<?> field) {
         var type = field.getType();
+        if (!type.getName().startsWith("java.")
+                && field.getBinding() instanceof WrappedBinding<?, ?> own) {
+            return own.plainType();
+        }
         return type.getName().startsWith("java.")
                 ? type
                 : declaration(field)

@@ -28,6 +28,7 @@ record RowChanges<R>(
         Dao<R, ?> dao) {
 
     int delete(Condition where) {
+        statements.requireFilter(sql.name(), where);
         return statements.changing(() -> deleteNow(where));
     }
 
@@ -48,6 +49,7 @@ record RowChanges<R>(
 
     /** Sets the matching rows to a record's values, except the key, and increments the version. */
     int update(Condition where, R row, List<Column<?>> changed) {
+        statements.requireFilter(sql.name(), where);
         var json =
                 changed.stream().anyMatch(JsonType::isMerged)
                         ? JsonUpdate.of(dao::write, row, statements)

@@ -127,7 +127,14 @@ record RowSearch<R>(
         var plain = plainStatements.of(where, order);
         int fetchSize = statements.dialect().fetchSize();
         if (plain == null) {
-            var query = query(JooqSession.on(connection, statements.connections()), where, order);
+            var query =
+                    query(
+                            JooqSession.on(
+                                    connection,
+                                    statements.connections(),
+                                    new RecodedColumns(statements::reportRule)),
+                            where,
+                            order);
             try {
                 var cursor = query.fetchSize(fetchSize).fetchLazy();
                 var resultSet = Objects.requireNonNull(cursor.resultSet());

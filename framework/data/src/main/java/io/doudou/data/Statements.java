@@ -5,6 +5,7 @@ import io.doudou.option.Settings;
 import io.doudou.release.ProjectDefaults;
 import io.doudou.release.StricterRule;
 
+import org.jooq.Condition;
 import org.jooq.DSLContext;
 import org.jooq.exception.MappingException;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ final class Statements {
     private final PageLimit pageLimit;
     private final boolean keepsUnreadableJson;
     private final boolean mapsByName;
+    private final boolean appliesTableRules;
     private final TableWarnings warnings = new TableWarnings();
     private final SqliteInspection inspection;
     private final Map<String, Supplier<RecordTable<?>>> tablesWithTenants =
@@ -40,6 +42,7 @@ final class Statements {
         this.pageLimit = PageLimit.of(settings);
         var defaults = ProjectDefaults.of(settings);
         this.keepsUnreadableJson = StricterRule.UNREADABLE_JSON_UPDATES.binds(defaults);
+        this.appliesTableRules = StricterRule.RULES_IN_STATEMENTS.binds(defaults);
         this.mapsByName = StricterRule.QUERIES_BY_NAME.binds(defaults);
         this.inspection = new SqliteInspection(connections.address().url(), warnings);
     }
@@ -95,7 +98,7 @@ final class Statements {
     DSLContext jooqOfDaos() {
         var context = jooqOfDaos;
         if (context == null) {
-            context = JooqSession.openForDaos(transactions);
+            context = JooqSession.openForDaos(transactions, new RecodedColumns(this::reportRule));
             jooqOfDaos = context;
         }
         return context;
@@ -143,6 +146,27 @@ final class Statements {
             throw new MappingException(message);
         }
         warnings.warn(message + " (an error from doudou.defaults 0.4.0 on)");
+    }
+
+    boolean appliesTableRules() {
+        return appliesTableRules;
+    }
+
+    /** Refuses or reports an update or a delete that has no filter. */
+    void requireFilter(String table, @Nullable Condition where) {
+        if (Conditions.isAbsent(where)) {
+            reportRule(
+                    "an update or delete of %s has no filter, or only absent ones: to change all rows, pass Conditions.allRows()"
+                            .formatted(table));
+        }
+    }
+
+    /** Refuses or reports a statement that would get past a rule or a converter of its table. */
+    void reportRule(String message) {
+        if (appliesTableRules) {
+            throw new StatementRefused(message, null);
+        }
+        connections.callSiteWarnings().warn(message + " (an error from doudou.defaults 0.6.0 on)");
     }
 
     /** For each table of children the table of the record that owns them, once it has a DAO. */

@@ -226,6 +226,10 @@ final class TableSql {
      * component cannot hold; the absolute value of its smallest integer fails as an overflow.
      */
     String nextVersion(Column<?> column, String current) {
+        return nextVersion(column, current, dialect);
+    }
+
+    static String nextVersion(Column<?> column, String current, Dialect dialect) {
         var type = column.type();
         if (dialect != Dialect.SQLITE || type.equals(ColumnTypes.LONG)) {
             return current + " + 1";

@@ -188,6 +188,7 @@ final class TreeRows<R, K> {
     }
 
     int deleteWhere(Condition where) {
+        statements.requireFilter(roots.table().getName(), where);
         return atomically(
                 () -> chunks(lockKeys(where)).stream().mapToInt(this::deleteLocked).sum());
     }

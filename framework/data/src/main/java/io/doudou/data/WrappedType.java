@@ -102,10 +102,19 @@ final class WrappedType<V, T> extends ColumnType<T> {
     }
 
     @Override
-    @SuppressWarnings("NullAway") // jOOQ's converters may give null.
     DataType<T> jooq() {
-        var base = inner.jooq();
-        return base.asConvertedDataType(Converter.ofNullable(base.getType(), type, wrap, unwrap));
+        return jooq(plain().jooq());
+    }
+
+    @SuppressWarnings("NullAway") // jOOQ's converters may give null.
+    private <P> DataType<T> jooq(DataType<P> base) {
+        Converter<P, T> exact =
+                Converter.ofNullable(
+                        base.getType(),
+                        type,
+                        this::ofPlain,
+                        value -> base.getType().cast(plain(value)));
+        return type.isEnum() ? base.asConvertedDataType(exact) : WrappedBinding.typed(base, exact);
     }
 
     @Override

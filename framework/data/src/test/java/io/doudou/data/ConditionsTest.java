@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import static io.doudou.data.BookTable.BOOK;
+import static io.doudou.data.Conditions.allRows;
 import static io.doudou.data.EarlierDao.earlier;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -211,7 +212,7 @@ class ConditionsTest {
         }
         assertThat(books.deleteWhere(BOOK.TITLE.contains("Emma"))).isOne();
         assertThat(books.deleteWhere(BOOK.AUTHOR.eq("Jane Austen"))).isEqualTo(2);
-        assertThat(books.deleteWhere(noCondition())).isOne();
+        assertThat(books.deleteWhere(allRows())).isOne();
     }
 
     /** Has an author, and no value for most other columns. */

@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import static io.doudou.data.BookTable.BOOK;
+import static io.doudou.data.Conditions.allRows;
 import static io.doudou.data.EarlierDao.earlier;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -284,7 +285,7 @@ abstract class DaoContract {
                 .isEqualTo(2);
         assertThat(loans.get(new LoanDao.Key(2, 7))).contains(new Loan(2, 7, 30));
         assertThat(loans.get(new LoanDao.Key(3, 8))).contains(new Loan(3, 8, 14));
-        assertThat(earlier(database, loans).updatePresentWhere(noCondition(), new Loan(0, 0, 0)))
+        assertThat(earlier(database, loans).updatePresentWhere(allRows(), new Loan(0, 0, 0)))
                 .isZero();
     }
 

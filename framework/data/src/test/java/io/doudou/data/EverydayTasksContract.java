@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import static io.doudou.data.BrandTable.BRAND;
+import static io.doudou.data.Conditions.allRows;
 import static io.doudou.data.Conditions.ifNotNull;
 import static io.doudou.data.Conditions.ifPresent;
 import static io.doudou.data.ConsignmentTable.CONSIGNMENT;
@@ -121,7 +122,7 @@ abstract class EverydayTasksContract {
 
     @Test
     void aTableWithoutAVersionIsUpdatedTheSameWay() {
-        brands.updating().set(BRAND.NAME, BRAND.NAME.concat("!")).execute();
+        brands.updating().set(BRAND.NAME, BRAND.NAME.concat("!")).where(allRows()).execute();
         assertThat(brands.selectAll()).map(Brand::name).containsExactly("Acme!");
     }
 

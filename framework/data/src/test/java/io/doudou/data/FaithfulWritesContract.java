@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import static io.doudou.data.Conditions.allRows;
 import static io.doudou.data.EarlierDao.earlier;
 import static io.doudou.data.EssayTable.ESSAY;
 import static io.doudou.data.MomentTable.MOMENT;
@@ -89,7 +90,7 @@ abstract class FaithfulWritesContract {
                     assertThatIllegalArgumentException()
                             .isThrownBy(() -> labels.upsertPresent(empty));
                     assertThatIllegalArgumentException()
-                            .isThrownBy(() -> labels.updatePresentWhere(noCondition(), empty));
+                            .isThrownBy(() -> labels.updatePresentWhere(allRows(), empty));
                     assertThatExceptionOfType(IllegalStateException.class)
                             .isThrownBy(() -> labels.stream(noCondition()));
                 });
@@ -176,7 +177,7 @@ abstract class FaithfulWritesContract {
                 List.of(
                         () -> labels.update(last),
                         () -> labels.upsert(new Label("a", "fresh", 0)),
-                        () -> labels.updateWhere(noCondition(), last),
+                        () -> labels.updateWhere(allRows(), last),
                         () -> labels.updateWhere(LabelTable.LABEL.CODE.like("a"), last));
         for (var write : writes) {
             assertThatExceptionOfType(DatabaseException.class).isThrownBy(write::run);
@@ -210,7 +211,7 @@ abstract class FaithfulWritesContract {
             assertThat(walk(essays, column)).extracting(Essay::id).containsExactly(4, 3, 2, 1);
         }
         if (dialect.isMySql()) {
-            essays.updateWhere(noCondition(), new Essay(0, "", "x".repeat(9000)));
+            essays.updateWhere(allRows(), new Essay(0, "", "x".repeat(9000)));
             assertThatExceptionOfType(PageRefused.class)
                     .isThrownBy(() -> walk(essays, EssayTable.ESSAY.BODY))
                     .withMessageContaining("max_sort_length");

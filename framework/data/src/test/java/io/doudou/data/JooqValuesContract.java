@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import static io.doudou.data.BlankTable.BLANK;
+import static io.doudou.data.Conditions.allRows;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -45,7 +46,7 @@ abstract class JooqValuesContract {
     void everyTypeMayBeNull() {
         var jooq = database.jooq();
         for (var column : List.of(BLANK.fields()).subList(1, BLANK.fields().length)) {
-            jooq.update(BLANK).setNull(column).execute();
+            jooq.update(BLANK).setNull(column).where(allRows()).execute();
             update(column, null).execute();
             jooq.batch(update(column, null)).execute();
             assertThat(jooq.select(column).from(BLANK).fetchSingle().get(0)).isNull();
@@ -113,11 +114,11 @@ abstract class JooqValuesContract {
     }
 
     private <T> Query update(Field<T> column, @Nullable T value) {
-        return database.jooq().update(BLANK).set(column, value);
+        return database.jooq().update(BLANK).set(column, value).where(allRows());
     }
 
     private <T> void compute(Field<T> column, Field<T> expression) {
-        database.jooq().update(BLANK).set(column, expression).execute();
+        database.jooq().update(BLANK).set(column, expression).where(allRows()).execute();
     }
 
     private Blank row() {

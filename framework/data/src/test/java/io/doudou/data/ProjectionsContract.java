@@ -2,6 +2,7 @@ package io.doudou.data;
 
 import static io.doudou.data.BlankTable.BLANK;
 import static io.doudou.data.BrandTable.BRAND;
+import static io.doudou.data.Conditions.allRows;
 import static io.doudou.data.ConsignmentTable.CONSIGNMENT;
 import static io.doudou.data.CrateTable.CRATE;
 import static io.doudou.data.PlayerTable.PLAYER;
@@ -226,9 +227,10 @@ abstract class ProjectionsContract {
         var products = ProductDao.of(database);
         var more = PRODUCT.STOCK.mul(1.01);
         refuses(
-                () -> products.updating().set(PRODUCT.STOCK, more).execute(),
+                () -> products.updating().set(PRODUCT.STOCK, more).where(allRows()).execute(),
                 "stock holds whole numbers");
-        assertThat(jooq.update(PRODUCT).set(PRODUCT.STOCK, round(more)).execute()).isEqualTo(2);
+        assertThat(jooq.update(PRODUCT).set(PRODUCT.STOCK, round(more)).where(allRows()).execute())
+                .isEqualTo(2);
         assertThat(products.selectAll(PRODUCT.ID)).containsExactly(ANVIL, ROPE);
     }
 
@@ -551,6 +553,7 @@ abstract class ProjectionsContract {
         if (dialect == Dialect.MYSQL) {
             jooq.update(BLANK)
                     .set(BLANK.MONEY, new BigDecimal("12345678901234567890.10"))
+                    .where(allRows())
                     .execute();
             refuses(() -> lists.fetchSingleInto(Lists.class), "rounds the column money");
         }

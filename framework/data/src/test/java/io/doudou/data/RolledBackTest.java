@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import static io.doudou.data.Conditions.allRows;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.jooq.impl.DSL.noCondition;
@@ -39,12 +41,12 @@ class RolledBackTest {
         Bounded.join(handler);
         Database.Action<RuntimeException> failing =
                 () -> {
-                    BOOKS.deleteWhere(noCondition());
+                    BOOKS.deleteWhere(allRows());
                     throw new IllegalStateException("no");
                 };
         assertThatIllegalStateException().isThrownBy(() -> DATABASE.transaction(failing));
         assertThat(BOOKS.count(noCondition())).isEqualTo(3);
-        assertThat(BOOKS.deleteWhere(noCondition())).isEqualTo(3);
+        assertThat(BOOKS.deleteWhere(allRows())).isEqualTo(3);
     }
 
     @Test

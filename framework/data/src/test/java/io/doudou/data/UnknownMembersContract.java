@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import static io.doudou.data.BasketTable.BASKET;
+import static io.doudou.data.Conditions.allRows;
 import static io.doudou.data.EarlierDao.earlier;
 import static io.doudou.data.LabelledTable.LABELLED;
 
@@ -82,7 +83,7 @@ abstract class UnknownMembersContract {
         assertThatThrownBy(() -> baskets.update(new Basket(1, content(5), 9)))
                 .isInstanceOf(StaleRow.class);
         assertThat(stored()).contains("'x':7");
-        database.jooq().update(BASKET).set(BASKET.CONTENT, content(5)).execute();
+        database.jooq().update(BASKET).set(BASKET.CONTENT, content(5)).where(allRows()).execute();
         assertThat(stored()).doesNotContain("'x'");
     }
 

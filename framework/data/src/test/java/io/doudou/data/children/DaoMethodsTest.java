@@ -1,5 +1,6 @@
 package io.doudou.data.children;
 
+import static io.doudou.data.Conditions.allRows;
 import static io.doudou.data.children.ChildrenContract.order;
 import static io.doudou.data.children.OrderLinesTable.ORDER_LINES;
 import static io.doudou.data.children.OrderTable.ORDER;
@@ -172,8 +173,8 @@ class DaoMethodsTest {
         return Map.of(
                 "updatePresent", () -> orders.updatePresent(order(1)),
                 "upsertPresent", () -> orders.upsertPresent(order(1)),
-                "updateWhere", () -> orders.updateWhere(noCondition(), order(1)),
-                "updatePresentWhere", () -> orders.updatePresentWhere(noCondition(), order(1)));
+                "updateWhere", () -> orders.updateWhere(allRows(), order(1)),
+                "updatePresentWhere", () -> orders.updatePresentWhere(allRows(), order(1)));
     }
 
     @Test
@@ -192,7 +193,7 @@ class DaoMethodsTest {
         statements.clear();
         assertThat(orders.selectAll(ORDER.ID)).isEqualTo(all);
         assertThat(statements).hasSize(1);
-        assertThat(orders.deleteWhere(noCondition())).isEqualTo(1100);
+        assertThat(orders.deleteWhere(allRows())).isEqualTo(1100);
     }
 
     @Test

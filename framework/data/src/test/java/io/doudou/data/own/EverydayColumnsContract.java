@@ -354,8 +354,7 @@ abstract class EverydayColumnsContract {
                                         .set(SHIRT.COUNT, SHIRT.COUNT.mul(SHIRT.PRICE))
                                         .execute())
                 .hasMessageContaining("fraction");
-        assertThatThrownBy(() -> shirts.count(SHIRT.TAGS.contains(List.of("red"))))
-                .hasMessageContaining("= any(");
+        assertThat(shirts.count(SHIRT.TAGS.contains(List.of("red")))).isOne();
     }
 
     @Test

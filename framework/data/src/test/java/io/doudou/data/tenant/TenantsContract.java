@@ -1,5 +1,6 @@
 package io.doudou.data.tenant;
 
+import static io.doudou.data.Conditions.allRows;
 import static io.doudou.data.tenant.NoteTable.NOTE;
 import static io.doudou.testkit.Eventually.eventually;
 
@@ -230,8 +231,10 @@ abstract class TenantsContract {
                         jooq.insertInto(alias).set(alias.ID, 2L),
                         jooq.truncate(NOTE),
                         jooq.selectFrom(NOTE).orderBy(NOTE.ID).seekBefore(1L).limit(1),
-                        jooq.update(NOTE).set(NOTE.TENANT, "ACME"),
-                        jooq.update(NOTE).set(DSL.field(DSL.name("tenant")), "ACME"),
+                        jooq.update(NOTE).set(NOTE.TENANT, "ACME").where(allRows()),
+                        jooq.update(NOTE)
+                                .set(DSL.field(DSL.name("tenant")), "ACME")
+                                .where(allRows()),
                         jooq.mergeInto(NOTE)
                                 .using(DSL.selectOne())
                                 .on(DSL.trueCondition())
@@ -408,8 +411,7 @@ abstract class TenantsContract {
                                                         database.afterCommit(
                                                                 () ->
                                                                         notes.deleteWhere(
-                                                                                DSL
-                                                                                        .noCondition())))));
+                                                                                allRows())))));
 
         assertThat(OTHER.call(notes::countAll)).isOne();
     }
@@ -423,8 +425,20 @@ abstract class TenantsContract {
 
         assertThat(ACME.call(() -> notes.get(1L)))
                 .contains(new Note(1, "acme", "a", "second", "ada", "grace"));
-        ACME.run(() -> notes.updating().set(NOTE.TEXT, "third").execute());
+        ACME.run(() -> notes.updating().set(NOTE.TEXT, "third").where(allRows()).execute());
         assertThat(ACME.call(() -> notes.get(1L)))
                 .contains(new Note(1, "acme", "a", "third", "ada", "(program)"));
+        Caller.named("alan")
+                .run(
+                        () ->
+                                ACME.run(
+                                        () ->
+                                                database.jooq()
+                                                        .update(NOTE)
+                                                        .set(NOTE.TEXT, "fourth")
+                                                        .where(NOTE.ID.eq(1L))
+                                                        .execute()));
+        assertThat(ACME.call(() -> notes.get(1L)))
+                .contains(new Note(1, "acme", "a", "fourth", "ada", "alan"));
     }
 }

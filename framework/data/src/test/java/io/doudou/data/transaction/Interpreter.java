@@ -1,5 +1,7 @@
 package io.doudou.data.transaction;
 
+import static io.doudou.data.Conditions.allRows;
+
 import static org.jooq.impl.DSL.noCondition;
 
 import io.doudou.broker.Broker;
@@ -48,7 +50,7 @@ final class Interpreter {
         var events = jooq.fetch("select event_key from doudou_outbox order by id");
         var outcome = new Outcome(trace, rows(), events.getValues(0, String.class));
         jooq.execute("delete from doudou_outbox");
-        postings.deleteWhere(noCondition());
+        postings.deleteWhere(allRows());
         return outcome;
     }
 

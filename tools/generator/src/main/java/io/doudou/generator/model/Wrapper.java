@@ -1,6 +1,7 @@
 package io.doudou.generator.model;
 
 import java.util.List;
+import java.util.Map;
 
 /**
  * A Java type that stands for the values of a scalar, or of another wrapper.
@@ -30,6 +31,8 @@ public record Wrapper(
      *
      * @param field the one with {@code @EnumeratedValue}; empty for the constant's position
      * @param positions the names of the constants in order, if their positions are stored
+     * @param codes the values of that field by constant, as far as they are known
      */
-    public record ByConstant(String field, List<String> positions) implements Form {}
+    public record ByConstant(String field, List<String> positions, Map<String, String> codes)
+            implements Form {}
 }

@@ -182,14 +182,18 @@ record ColumnTypeReader(
         return Optional.of(constants(type, kind, name));
     }
 
-    private static Type constants(TypeElement type, ScalarKind kind, String field) {
+    private Type constants(TypeElement type, ScalarKind kind, String field) {
         return new Type.Scalar(kind, false)
                 .within(
                         new Wrapper(
                                 JavaNames.of(type),
                                 List.of(),
                                 new Wrapper.ByConstant(
-                                        field, field.isEmpty() ? positions(type) : List.of()),
+                                        field,
+                                        field.isEmpty() ? positions(type) : List.of(),
+                                        field.isEmpty()
+                                                ? Map.of()
+                                                : context.sources().codes(type, field)),
                                 List.of()));
     }
 

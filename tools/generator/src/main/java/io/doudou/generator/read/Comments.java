@@ -50,6 +50,11 @@ final class Comments {
         }
     }
 
+    /** Null in other compilers than javac. */
+    @Nullable DocTrees syntaxTrees() {
+        return trees;
+    }
+
     /** The comment of a type or member in a source; empty when it has none. */
     String text(Element element) {
         var source = Nesting.outermost(element);

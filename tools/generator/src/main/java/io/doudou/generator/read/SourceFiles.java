@@ -1,8 +1,10 @@
 package io.doudou.generator.read;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileSystemNotFoundException;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 
@@ -80,6 +82,24 @@ public final class SourceFiles {
     DocComment comment(Element element) {
         var type = Nesting.outermost(element);
         return DocComment.parse(contain(type) ? comments.text(element) : saved.text(element));
+    }
+
+    /**
+     * The values of an enum's field by constant, as far as they can be read; only javac shows any.
+     */
+    Map<String, String> codes(TypeElement type, String field) {
+        var trees = comments.syntaxTrees();
+        if (trees == null) {
+            return Map.of();
+        }
+        if (contain(type)) {
+            return new EnumCodes(type, field).inSource(trees);
+        }
+        try (var in = elements.getFileObjectOf(type).openInputStream()) {
+            return new EnumCodes(type, field).inClassFile(in.readAllBytes());
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     /** Eclipse loses the names in the class file of a method that has an annotation. */

@@ -2,6 +2,7 @@ package io.doudou.generator.shape;
 
 import io.doudou.contract.Attribute;
 import io.doudou.contract.Block;
+import io.doudou.contract.Conversions;
 import io.doudou.contract.Location;
 import io.doudou.contract.Member;
 import io.doudou.contract.Section;
@@ -21,6 +22,7 @@ import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.model.Verb;
 import io.doudou.generator.model.Wire;
 import io.doudou.generator.model.Wrapper;
+import io.doudou.release.StricterRule;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -270,6 +272,7 @@ public final class SectionReader {
                         .flag(Attribute.DEPRECATED, column.origin().isDeprecated())
                         .add(Attribute.ENCODING, sql.type())
                         .add(Attribute.ENCODING, ordinals(column.use().type()))
+                        .add(Attribute.ENCODING, conversion(column.use().value().type()))
                         .add(
                                 Attribute.LIMITS,
                                 size.length() == 0 ? "" : "max-size:" + size.length())
@@ -301,11 +304,28 @@ public final class SectionReader {
     private static String ordinals(Type type) {
         var wrappers = type instanceof Type.Scalar scalar ? scalar.wrappers() : List.<Wrapper>of();
         for (var wrapper : wrappers) {
-            if (wrapper.form() instanceof Wrapper.ByConstant(_, var names) && !names.isEmpty()) {
+            if (wrapper.form() instanceof Wrapper.ByConstant(_, var names, _) && !names.isEmpty()) {
                 return "ordinals:" + String.join("/", names);
             }
         }
         return "";
+    }
+
+    /** The commands of earlier releases would take these words for a changed encoding. */
+    private String conversion(Type type) {
+        if (!(type instanceof Type.Scalar scalar)
+                || !scalar.isWrapped()
+                || !StricterRule.RULES_IN_STATEMENTS.binds(service.options().defaults())) {
+            return "";
+        }
+        return switch (scalar.wrappers().getLast().form()) {
+            case Wrapper.ByConstant(_, _, var codes) -> Conversions.ofCodes(codes);
+            case Wrapper.ByConverter(var converter, var unwrap, _) ->
+                    unwrap.equals("convertToDatabaseColumn")
+                            ? Conversions.ofConverter(converter.simpleName())
+                            : "";
+            case Wrapper.ByComponent _ -> "";
+        };
     }
 
     private Block type(Declaration declaration) {

@@ -86,7 +86,7 @@ final class WrapperCode {
     private static CodeBlock columnType(CodeBlock inner, Level level) {
         var types = ModuleClasses.COLUMN_TYPES;
         var raw = JavaTypes.className(level.wrapper().type());
-        if (level.wrapper().form() instanceof Wrapper.ByConstant(var field, _)) {
+        if (level.wrapper().form() instanceof Wrapper.ByConstant(var field, _, _)) {
             return field.isEmpty()
                     ? CodeBlock.of("$T.ofOrdinals($T.class)", types, raw)
                     : CodeBlock.of("$T.ofEnumField($T.class, $L, $S)", types, raw, inner, field);

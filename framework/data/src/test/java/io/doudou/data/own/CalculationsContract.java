@@ -1,0 +1,260 @@
+package io.doudou.data.own;
+
+import static io.doudou.data.Conditions.allRows;
+import static io.doudou.data.own.QuoteTable.QUOTE;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.doudou.data.Database;
+import io.doudou.data.Databases;
+import io.doudou.data.Dialect;
+import io.doudou.data.StatementRefused;
+import io.doudou.data.schema.Tables;
+import io.doudou.testkit.LogLines;
+
+import org.jooq.Field;
+import org.jooq.exception.MappingException;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** A statement on a wrapped or converted column gives the result of a plain one, or is refused. */
+abstract class CalculationsContract {
+
+    private static final long SEED = Long.getLong("seed", System.nanoTime());
+    private static final int STATEMENTS = 400;
+    private static final List<Number> NUMBERS =
+            List.of(
+                    2,
+                    7L,
+                    -3,
+                    new BigDecimal("5"),
+                    new BigDecimal("0.9"),
+                    new BigDecimal("1.035"),
+                    new BigDecimal("1.25"));
+    private static final List<Quote> ROWS =
+            List.of(Quote.of(1, 10_000), Quote.of(2, 1_999), Quote.of(3, -40));
+
+    @Parameter private Dialect dialect;
+    @AutoClose private Database database;
+    private QuoteDao quotes;
+    private String url;
+
+    @BeforeEach
+    void open() {
+        url = Databases.create(dialect);
+        database = Database.at(url);
+        Tables.update(database, Quote.class);
+        quotes = QuoteDao.of(database);
+        quotes.insertAll(ROWS);
+    }
+
+    @Test
+    void generatedStatementsGiveThePlainResultOrAreRefused() {
+        var twins =
+                List.of(
+                        new Twin(QUOTE.WHOLE, QUOTE.CENTS, Quote::whole, Quote::cents),
+                        new Twin(QUOTE.WHOLE, QUOTE.TOOK, Quote::whole, Quote::took),
+                        new Twin(QUOTE.AMOUNT, QUOTE.EURO, Quote::amount, Quote::euro),
+                        new Twin(QUOTE.AMOUNT, QUOTE.PRICE, Quote::amount, Quote::price));
+        var seeds = new Random(SEED);
+        for (var twin : twins) {
+            int equal = 0;
+            for (int i = 0; i < STATEMENTS / twins.size(); i++) {
+                long seed = seeds.nextLong();
+                var wrapped = outcome(twin.wrapped(), twin.wrappedValue(), seed);
+                var plain = wrapped.flatMap(_ -> outcome(twin.plain(), twin.plainValue(), seed));
+                if (plain.isPresent()) {
+                    assertThat(wrapped.get().numbers())
+                            .as("seed %s: %s", SEED, wrapped.get().expression())
+                            .isEqualTo(plain.get().numbers());
+                    equal++;
+                }
+            }
+            assertThat(equal).as("seed %s: accepted for %s", SEED, twin.wrapped()).isGreaterThan(5);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // Java allows some of these functions only for numbers.
+    private Optional<Outcome> outcome(Field<?> any, Function<Quote, Object> valueOf, long seed) {
+        var random = new Random(seed);
+        var column = (Field<Object>) any;
+        var value = valueOf.apply(Quote.of(0, 9_000));
+        try {
+            var expression = column;
+            for (int steps = random.nextInt(3); steps > 0; steps--) {
+                expression = (Field<Object>) step(expression, column, value, random);
+            }
+            return Optional.of(
+                    new Outcome(
+                            expression,
+                            run(expression, column, value, random).stream()
+                                    .map(CalculationsContract::number)
+                                    .toList()));
+        } catch (MappingException | ArithmeticException | StatementRefused refused) {
+            return Optional.empty();
+        }
+    }
+
+    @SuppressWarnings("unchecked")
+    private static Field<Number> numeric(Field<?> field) {
+        return (Field<Number>) field;
+    }
+
+    private static Field<?> step(
+            Field<Object> field, Field<Object> column, Object value, Random random) {
+        var number = NUMBERS.get(random.nextInt(NUMBERS.size()));
+        return switch (random.nextInt(12)) {
+            case 0, 1 -> field.mul(number);
+            case 2 -> field.plus(number);
+            case 3 -> field.minus(DSL.val(number));
+            case 4 -> field.div(2);
+            case 5 -> field.plus(column);
+            case 6 -> field.mul(QUOTE.ID);
+            case 7 -> DSL.abs(numeric(field.neg()));
+            case 8 -> DSL.coalesce(field, DSL.val(value, column));
+            case 9 -> DSL.greatest(field, DSL.val(value, column));
+            case 10 -> DSL.when(QUOTE.ID.eq(1L), field).otherwise(DSL.val(value, column));
+            default ->
+                    DSL.when(
+                                    QUOTE.ID.eq(1L),
+                                    value instanceof Number
+                                            ? DSL.val(value)
+                                            : DSL.val(value, column))
+                            .otherwise(field);
+        };
+    }
+
+    private List<?> run(Field<Object> field, Field<Object> column, Object value, Random random) {
+        var jooq = database.jooq();
+        var rows = DSL.select(field.as("result")).from(QUOTE).orderBy(QUOTE.ID);
+        return switch (random.nextInt(9)) {
+            case 0 -> jooq.fetch(rows).getValues(0);
+            case 1 -> jooq.select(DSL.sum(numeric(field))).from(QUOTE).fetch(0);
+            case 2 ->
+                    jooq.select(DSL.avg(numeric(rows.asTable("inner").field(0))))
+                            .from(rows.asTable("inner"))
+                            .fetch(0);
+            case 3 ->
+                    jooq.select(DSL.min(field), DSL.max(field), DSL.count(field))
+                            .from(QUOTE)
+                            .fetchSingle()
+                            .intoList();
+            case 4 ->
+                    jooq.select(DSL.multiset(rows)).fetchSingle().value1().getValues(0).stream()
+                            .map(CalculationsContract::number)
+                            .sorted()
+                            .toList();
+            case 5 ->
+                    jooq.select(DSL.row(field, QUOTE.ID))
+                            .from(QUOTE)
+                            .orderBy(QUOTE.ID)
+                            .fetch(it -> it.value1().value1());
+            case 6 -> List.of(quotes.count(field.gt(value)));
+            default -> updated(column, field);
+        };
+    }
+
+    private List<?> updated(Field<Object> column, Field<Object> value) {
+        quotes.updating().set(Map.of(column, value)).where(allRows()).execute();
+        var stored = database.jooq().select(column).from(QUOTE).orderBy(QUOTE.ID).fetch(0);
+        ROWS.forEach(quotes::update);
+        return stored;
+    }
+
+    /** In whole cents, to which a {@code Euro} rounds each result. */
+    private static BigDecimal number(Object value) {
+        return switch (value) {
+            case Quote.Cents cents -> number(cents.value());
+            case Quote.Euro euro -> euro.value();
+            case Duration time -> number(time.toNanos());
+            default -> new BigDecimal(value.toString()).setScale(2, RoundingMode.HALF_UP);
+        };
+    }
+
+    @Test
+    void aFactorThatWouldChangeIsRefusedAndTheAdviceWorks() {
+        assertThatThrownBy(() -> QUOTE.CENTS.mul(0.9)).hasMessageContaining("coerce");
+        assertThatThrownBy(() -> QUOTE.EURO.mul(1.035)).hasMessageContaining("coerce");
+        assertThatThrownBy(
+                        () ->
+                                quotes.updating()
+                                        .set(QUOTE.PRICE, QUOTE.PRICE.mul(new BigDecimal("0.9")))
+                                        .where(QUOTE.ID.eq(1L))
+                                        .execute())
+                .hasMessageContaining("coerce");
+        assertThatThrownBy(() -> quotes.count(QUOTE.PRICE.gt(QUOTE.AMOUNT)))
+                .hasMessageContaining("coerce");
+
+        quotes.updating()
+                .set(
+                        QUOTE.CENTS,
+                        DSL.round(QUOTE.CENTS.coerce(BigDecimal.class).mul(0.9))
+                                .coerce(QUOTE.CENTS)
+                                .minus(1))
+                .set(QUOTE.EURO, QUOTE.EURO.mul(1.25))
+                .set(QUOTE.PRICE, QUOTE.PRICE.coerce(Long.class).plus(500).coerce(QUOTE.PRICE))
+                .where(QUOTE.PRICE.eq(new BigDecimal("100")))
+                .execute();
+        var row = quotes.get(1L).orElseThrow();
+        assertThat(
+                        Stream.of(row.cents(), row.euro(), row.price())
+                                .map(it -> number(it).intValueExact()))
+                .containsExactly(8999, 125, 105);
+        var sum = DSL.sum(QUOTE.PRICE.coerce(Long.class)).coerce(QUOTE.PRICE);
+        assertThat(
+                        database.jooq()
+                                .select(
+                                        sum.as("total"),
+                                        DSL.max(QUOTE.PRICE),
+                                        DSL.count(QUOTE.PRICE))
+                                .from(QUOTE)
+                                .fetchSingle()
+                                .intoList())
+                .map(String::valueOf)
+                .containsExactly("124.59", "105.00", "3");
+        assertThat(
+                        database.jooq()
+                                .selectFrom(QUOTE)
+                                .where(QUOTE.PRICE.between(BigDecimal.ONE, new BigDecimal("200")))
+                                .orderBy(QUOTE.PRICE.desc().nullsLast())
+                                .limit(1)
+                                .fetchInto(Quote.class))
+                .containsExactly(row);
+    }
+
+    @Test
+    void earlierDefaultsKeepACalculationAndWarn() {
+        try (var earlier = Databases.withDefaults("0.5.0", url);
+                var log = new LogLines("io.doudou.data")) {
+            QuoteDao.of(earlier)
+                    .updating()
+                    .set(QUOTE.PRICE, QUOTE.PRICE.mul(2).plus(BigDecimal.TEN))
+                    .where(QUOTE.ID.eq(1L))
+                    .execute();
+            assertThat(quotes.get(1L).orElseThrow().price()).isEqualByComparingTo("210");
+            assertThat(log.with("stored form")).hasSize(1);
+        }
+    }
+
+    private record Twin(
+            Field<?> plain,
+            Field<?> wrapped,
+            Function<Quote, Object> plainValue,
+            Function<Quote, Object> wrappedValue) {}
+
+    private record Outcome(Field<?> expression, List<BigDecimal> numbers) {}
+}

@@ -1,0 +1,73 @@
+package io.doudou.data.own;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.doudou.contract.Changes;
+import io.doudou.contract.Contract;
+
+import org.junit.jupiter.api.Test;
+
+import java.io.IOException;
+import java.time.LocalDate;
+import java.util.Map;
+
+/** The contract notices when the stored values of a column get another meaning. */
+class ConversionsInContractTest {
+
+    private static final String CODES = "OPEN(1, \"o, /\"), SENT(2, \"s\")";
+    private static final String CONVERT =
+            "@Convert(converter = io.doudou.data.own.Quote.InCents.class) BigDecimal";
+
+    @Test
+    void anAddedConverterAndSwappedCodesAreBreaksAndANewConstantIsNone() throws IOException {
+        var released = contract("0.6.0", "long", CODES);
+        assertThat(released.text()).as("an enum from a class file").contains("codes:SMALL:sm");
+
+        assertThat(
+                        breaks(
+                                released,
+                                contract(
+                                        "0.6.0",
+                                        "long",
+                                        "NEW(0, \"n\"), SHIPPED(2, \"s\"), OPEN(9, \"o, /\")")))
+                .isEmpty();
+        assertThat(
+                        breaks(
+                                released,
+                                contract("0.6.0", CONVERT, "OPEN(1, \"s\"), SENT(2, \"o, /\")")))
+                .contains("converter from none to InCents", "codes of OPEN, SENT");
+    }
+
+    @Test
+    void earlierDefaultsKeepTheirFile() throws IOException {
+        assertThat(contract("0.5.0", CONVERT, CODES).text()).doesNotContain("converter:", "codes:");
+    }
+
+    private static String breaks(Contract released, Contract now) {
+        return String.join(
+                " ",
+                Changes.of(released, now, LocalDate.EPOCH).refused().stream()
+                        .map(it -> it.refusal())
+                        .toList());
+    }
+
+    private static Contract contract(String defaults, String price, String constants)
+            throws IOException {
+        var source =
+                """
+                @Table public record Offer(@Id long id, %s price, Stage stage, io.doudou.data.own.Shirt.Size size) {
+                    public enum Stage { %s;
+                        @EnumeratedValue final String code;
+                        Stage(long days, String text) { code = text; } } }
+                """
+                        .formatted(price, constants);
+        var sources =
+                Sources.compile(
+                        false,
+                        Map.of("shop.Offer", source),
+                        "-Adoudou.defaults=" + defaults,
+                        "-proc:only");
+        assertThat(sources.problems()).isEmpty();
+        return Contract.parse(sources.resource(Contract.FOLDER + "shop.Offer"));
+    }
+}

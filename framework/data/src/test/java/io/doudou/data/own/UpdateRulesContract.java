@@ -1,0 +1,246 @@
+package io.doudou.data.own;
+
+import static io.doudou.data.own.StockTable.STOCK;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.doudou.call.Caller;
+import io.doudou.data.Conditions;
+import io.doudou.data.Database;
+import io.doudou.data.Databases;
+import io.doudou.data.Dialect;
+import io.doudou.data.StaleRow;
+import io.doudou.data.ValueRefused;
+import io.doudou.data.schema.Tables;
+import io.doudou.testkit.LogLines;
+
+import org.jooq.Condition;
+import org.jooq.DSLContext;
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntConsumer;
+
+/** The rules of a table hold in the statements of jOOQ. */
+abstract class UpdateRulesContract {
+
+    private static final Condition FIRST = STOCK.ID.eq(1L);
+
+    @Parameter private Dialect dialect;
+    @AutoClose private Database database;
+    private Instant now = Instant.parse("2027-01-02T09:30:00.123456Z");
+    private DSLContext jooq;
+    private StockDao stocks;
+    private Stock first;
+    private String url;
+
+    @BeforeEach
+    void open() {
+        url = Databases.create(dialect);
+        database = Database.at(url);
+        database.useClock(() -> now);
+        Tables.update(database, Stock.class);
+        jooq = database.jooq();
+        stocks = StockDao.of(database);
+        first =
+                stocks.insert(
+                        new Stock(
+                                1,
+                                1,
+                                List.of("red", "a,", ",b", "'\"\\%"),
+                                Set.of(12, 3),
+                                0,
+                                null,
+                                null));
+    }
+
+    private List<IntConsumer> updates() {
+        var alias = STOCK.as("s");
+        List<IntConsumer> all =
+                List.of(
+                        units -> jooq.update(STOCK).set(STOCK.UNITS, units).where(FIRST).execute(),
+                        units -> stocks.updating().set(STOCK.UNITS, units).where(FIRST).execute(),
+                        units ->
+                                jooq.update(alias)
+                                        .set(alias.UNITS, units)
+                                        .where(alias.ID.eq(1L))
+                                        .execute(),
+                        units ->
+                                jooq.update(STOCK)
+                                        .set(STOCK.UNITS, DSL.when(FIRST, units).otherwise(1))
+                                        .where(FIRST)
+                                        .execute(),
+                        units ->
+                                jooq.update(STOCK)
+                                        .set(DSL.row(STOCK.UNITS), DSL.row(units))
+                                        .where(FIRST)
+                                        .execute(),
+                        units ->
+                                jooq.update(STOCK)
+                                        .set(STOCK.UNITS, 0)
+                                        .where(STOCK.ID.eq(0L))
+                                        .bind(1, units)
+                                        .bind(2, 1L)
+                                        .execute(),
+                        units ->
+                                jooq.batch(
+                                                jooq.update(STOCK)
+                                                        .set(STOCK.UNITS, 0)
+                                                        .where(STOCK.ID.eq(0L)))
+                                        .bind(5, -1L)
+                                        .bind(units, 1L)
+                                        .execute(),
+                        units ->
+                                jooq.batch(
+                                                List.of(
+                                                        DSL.update(STOCK)
+                                                                .set(STOCK.UNITS, units)
+                                                                .where(FIRST)))
+                                        .execute(),
+                        units ->
+                                jooq.transaction(
+                                        it ->
+                                                it.dsl()
+                                                        .update(STOCK)
+                                                        .set(STOCK.UNITS, units)
+                                                        .where(FIRST)
+                                                        .execute()),
+                        units ->
+                                jooq.insertInto(STOCK)
+                                        .set(jooq.fetchSingle(STOCK, FIRST).intoMap())
+                                        .set(STOCK.CHANGED_AT, DSL.inline(now, STOCK.CHANGED_AT))
+                                        .onDuplicateKeyUpdate()
+                                        .set(STOCK.UNITS, units)
+                                        .execute());
+        // jOOQ's upsert needs MySQL 8.0.19.
+        return dialect == Dialect.MYSQL ? all.subList(0, all.size() - 1) : all;
+    }
+
+    @Test
+    void eachUpdateRaisesTheVersionOnceAndFillsTheAuditColumns() {
+        int count = 0;
+        for (var update : updates()) {
+            int units = ++count;
+            var actor = "o'\\" + units;
+            now = now.plusSeconds(1);
+            Caller.named(actor).run(() -> update.accept(units));
+            assertThat(stocks.get(1L))
+                    .contains(new Stock(1, units, first.tags(), first.sizes(), units, now, actor));
+        }
+        assertThatThrownBy(() -> stocks.update(first)).isInstanceOf(StaleRow.class);
+    }
+
+    @Test
+    void anUpdateMaySetThemItself() {
+        now = now.plusSeconds(1);
+        jooq.update(STOCK)
+                .set(STOCK.VERSION, STOCK.VERSION)
+                .set(STOCK.CHANGED_AT, first.changedAt())
+                .where(FIRST)
+                .execute();
+        assertThat(stocks.get(1L)).contains(first);
+    }
+
+    @Test
+    void constraintsHoldForBoundValues() {
+        assertThat(updates())
+                .allSatisfy(
+                        update ->
+                                assertThatThrownBy(() -> update.accept(-5))
+                                        .isInstanceOf(ValueRefused.class));
+        assertThat(stocks.get(1L)).contains(first);
+        assertThat(
+                        stocks.updating()
+                                .set(STOCK.UNITS, STOCK.UNITS.minus(-5))
+                                .where(STOCK.UNITS.gt(-1))
+                                .execute())
+                .isOne();
+    }
+
+    @Test
+    void statementsThatCannotFillThemAreRefused() {
+        assertThatThrownBy(
+                        () ->
+                                jooq.mergeInto(STOCK)
+                                        .using(DSL.selectOne())
+                                        .on(FIRST)
+                                        .whenMatchedThenUpdate()
+                                        .set(STOCK.UNITS, 2)
+                                        .execute())
+                .hasMessageContaining("skip its version");
+        database.transaction(
+                () -> {
+                    try (var kept =
+                            jooq.update(STOCK)
+                                    .set(STOCK.UNITS, 2)
+                                    .where(FIRST)
+                                    .keepStatement(true)) {
+                        kept.execute();
+                        assertThatThrownBy(kept::execute).hasMessageContaining("keepStatement");
+                    }
+                });
+    }
+
+    @Test
+    void allRowsAreChangedOnlyIfThatIsSaid() {
+        var absent =
+                Conditions.ifPresent(Optional.<Long>empty(), STOCK.ID::eq)
+                        .and(Conditions.ifNotNull((Integer) null, STOCK.UNITS::eq));
+        List<Function<Condition, Integer>> writes =
+                List.of(
+                        stocks::deleteWhere,
+                        where -> stocks.updateWhere(where, first),
+                        where -> stocks.updateColumnsWhere(where, first, List.of(STOCK.UNITS)),
+                        where -> stocks.updating().set(STOCK.UNITS, 2).where(where).execute(),
+                        where -> jooq.deleteFrom(STOCK).where(where, where).execute());
+        for (var write : writes) {
+            stocks.insertIfAbsent(first);
+            for (var none : List.of(absent, DSL.and(List.of()), stocks.containing(""))) {
+                assertThatThrownBy(
+                                () -> write.apply(none),
+                                "write %s with %s",
+                                writes.indexOf(write),
+                                none)
+                        .hasMessageContaining("allRows()");
+            }
+            assertThat(write.apply(absent.and(STOCK.ID.eq(2L)))).isZero();
+            assertThat(write.apply(Conditions.allRows())).isOne();
+        }
+        stocks.insert(first);
+        jooq.truncate(STOCK).execute();
+        assertThat(stocks.countAll()).isZero();
+    }
+
+    @Test
+    void earlierDefaultsOnlyWarn() {
+        try (var earlier = Databases.withDefaults("0.5.0", url);
+                var log = new LogLines("io.doudou.data")) {
+            assertThat(earlier.jooq().update(STOCK).set(STOCK.UNITS, -5).execute()).isOne();
+            assertThat(stocks.update(first)).isPresent();
+            assertThat(log.with("0.6.0")).hasSize(3);
+        }
+    }
+
+    @Test
+    void containsAsksForAllGivenElements() {
+        for (var tags : List.of(List.of("red"), List.of("'\"\\%", "red"), List.<String>of())) {
+            assertThat(stocks.count(STOCK.TAGS.contains(tags))).as("%s", tags).isOne();
+        }
+        for (var tags :
+                List.of(List.of("re"), List.of("RED"), List.of(","), List.of("red", "blue"))) {
+            assertThat(stocks.count(STOCK.TAGS.contains(tags))).as("%s", tags).isZero();
+            assertThat(jooq.fetchCount(STOCK, STOCK.TAGS.notContains(tags))).as("%s", tags).isOne();
+        }
+        assertThat(stocks.count(STOCK.SIZES.contains(Set.of(3)))).isOne();
+        assertThat(stocks.count(STOCK.SIZES.contains(Set.of(2)))).isZero();
+    }
+}
