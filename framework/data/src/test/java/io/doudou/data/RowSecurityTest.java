@@ -13,6 +13,7 @@ import io.doudou.data.tenant.Cart;
 import io.doudou.data.tenant.Note;
 import io.doudou.data.tenant.NoteDao;
 import io.doudou.data.tenant.Stock;
+import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
 
 import jakarta.persistence.Entity;
@@ -302,7 +303,9 @@ class RowSecurityTest {
     }
 
     private static void checkStart(Database database) throws InterruptedException {
-        new DatabaseInspection(database.statements(), database::jooq).checkStart();
+        new DatabaseInspection(
+                        database.statements(), new TablesOfDaos(Settings.none()), database::jooq)
+                .checkStart();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.doudou.data.outbox;
 
 import io.doudou.broker.Message;
 import io.doudou.call.Attribution;
+import io.doudou.data.Dialect;
 
 /**
  * Gives each tenant its own lane for a key, so that its failing event holds up no other tenant's.
@@ -29,6 +30,10 @@ final class TenantLanes {
         var own = ofTenant(key, message);
         if (own.equals(key)) {
             return key;
+        }
+        if (sql.database().dialect() == Dialect.SQLITE) {
+            // A transaction that has only read cannot wait for the write lock.
+            sql.execute("delete from [doudou_outbox] where 1 = 0");
         }
         var usual = areSeparate ? own : key;
         var other = areSeparate ? key : own;
