@@ -48,6 +48,18 @@ record UpdateRules(Statements statements) implements VisitListener {
         }
     }
 
+    @Override
+    public void visitEnd(VisitContext visit) {
+        if (visit.queryPart() instanceof QOM.Merge<?> merge
+                && !isEmulation(visit)
+                && merge.$into() instanceof RecordTable<?> table
+                && automatic(table).findAny().isPresent()) {
+            statements.reportRule(
+                    "a merge into %s would skip its version and audit columns: use update, or onDuplicateKeyUpdate()"
+                            .formatted(table.getName()));
+        }
+    }
+
     /**
      * Reports the reuse of a kept statement, whose text has the time and actor of its first run.
      */
