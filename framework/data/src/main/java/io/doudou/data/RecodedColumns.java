@@ -37,6 +37,12 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
             }
             case Field<?> field when field.getDataType().isMultiset() -> checkNested(field);
             case Field<?> field when isNumber(field) -> checkNumber(field, visit);
+            case QOM.Div<?> quotient
+                    when quotient.getBinding() instanceof WrappedBinding<?, ?> own
+                            && own.isWhole() ->
+                    report.accept(
+                            "jOOQ turns 2.0 into 2 beside a %s, so a division may lose its fraction: divide the stored value, as in COLUMN.coerce(Long.class).div(2).coerce(COLUMN)"
+                                    .formatted(quotient.getType().getSimpleName()));
             default -> {}
         }
     }

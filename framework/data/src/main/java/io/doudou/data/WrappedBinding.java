@@ -110,6 +110,10 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
         return Number.class.isAssignableFrom(type) || type == String.class || type == Boolean.class;
     }
 
+    boolean isWhole() {
+        return WHOLE.contains(plainType());
+    }
+
     Class<?> plainType() {
         return exact.fromType();
     }
