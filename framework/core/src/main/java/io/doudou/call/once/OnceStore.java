@@ -56,6 +56,14 @@ public interface OnceStore {
      */
     default void requireKnownHandlers() {}
 
+    /** The refusal of a call that may be a repeat which has lost its tenant. */
+    static Fault tenantUnclear() {
+        return new Fault(
+                422,
+                "once.tenant-unclear",
+                "This Idempotency-Key was used with a tenant that this call lacks.");
+    }
+
     /** What became of the work. */
     sealed interface Outcome {}
 

@@ -1,6 +1,7 @@
 package io.doudou.data.inbox;
 
 import io.doudou.call.once.OnceKey.Kind;
+import io.doudou.call.once.OnceStore;
 import io.doudou.call.once.OnceStore.OtherArguments;
 import io.doudou.call.once.OnceStore.Outcome;
 import io.doudou.call.once.OnceStore.Repeated;
@@ -125,10 +126,7 @@ final class KeyRows {
     /** A caller that is told of other arguments would try another key, and double its call. */
     private Outcome unclear() {
         if (own.kind() == Kind.CALL) {
-            throw new Fault(
-                    422,
-                    "once.tenant-unclear",
-                    "This Idempotency-Key was used with a tenant that this call lacks.");
+            throw OnceStore.tenantUnclear();
         }
         return new OtherArguments();
     }
