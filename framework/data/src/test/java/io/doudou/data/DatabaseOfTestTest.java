@@ -3,7 +3,9 @@ package io.doudou.data;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.option.Settings;
+import io.doudou.system.TemporaryDatabase;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -40,6 +42,18 @@ class DatabaseOfTestTest {
         try (var audit = Database.of(Settings.load(new String[0], Map.of(), folder), "audit")) {
             assertThat(audit.connections().address().url()).doesNotContain("development");
         }
+    }
+
+    @Test
+    @Tag("system")
+    void aProjectOnMariaDbGetsThatServer() {
+        var temporary = TemporaryDatabase.like("jdbc:mariadb://localhost/shop");
+        try (var database = Database.at(temporary.url())) {
+            assertThat(database.jooq().fetchValue("select version()"))
+                    .asString()
+                    .contains("MariaDB");
+        }
+        temporary.drop().run();
     }
 
     private static boolean isReplaced(Path folder, Map<String, String> environment) {

@@ -2,6 +2,7 @@ package io.doudou.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -23,6 +24,13 @@ class RequiredToolTest {
     @TempDir private Path folder;
 
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
+
+    @Test
+    void aMissingDatabaseServerFailsItsTest() {
+        assertThatThrownBy(() -> DatabaseServer.require(RequiredTool.debian("no-such-server")))
+                .isInstanceOf(AssertionError.class)
+                .hasMessageContaining("apt-get install");
+    }
 
     @Test
     void aProgramOnThePathIsFound() throws IOException {

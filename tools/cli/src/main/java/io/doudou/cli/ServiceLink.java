@@ -5,6 +5,7 @@ import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Names;
 import io.doudou.cli.project.Project;
+import io.doudou.cli.project.Repository;
 import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Terminal;
 
@@ -108,13 +109,17 @@ record ServiceLink(SystemFolder system, String callee) {
                             .formatted(type, caller.name()));
         }
         if (forTests) {
-            whole.moduleIn(system.root().resolve(callee))
-                    .flatMap(Module::mainClass)
+            var program = whole.moduleIn(system.root().resolve(callee));
+            // The address of a test's system is that of the program that starts last.
+            boolean isGateway = program.filter(Repository.in(system.root())::isGateway).isPresent();
+            program.flatMap(Module::mainClass)
                     .ifPresent(
                             main ->
                                     terminal.line(
-                                            "  In a test: TestSystem.of(%s::open, Main::open)"
-                                                    .formatted(main)));
+                                            "  In a test: TestSystem.of(%s::open, %s::open)"
+                                                    .formatted(
+                                                            isGateway ? "Main" : main,
+                                                            isGateway ? main : "Main")));
         }
     }
 }

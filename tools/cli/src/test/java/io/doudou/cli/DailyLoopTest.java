@@ -6,6 +6,7 @@ import static io.doudou.cli.MigratingProject.adding;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.doudou.cli.project.FileTree;
 import io.doudou.testkit.Eventually;
 import io.doudou.testkit.process.Processes;
 
@@ -138,7 +139,7 @@ class DailyLoopTest {
 
     @Tag("long")
     @Test
-    void theServiceOutlivesAKilledServerAndAReset() throws Exception {
+    void theServiceOutlivesAKilledServerAResetAndADeletedFolder() throws Exception {
         begin("postgresql");
         var pid =
                 Files.readAllLines(project.home().resolve("data/postgres/data/postmaster.pid"))
@@ -152,6 +153,11 @@ class DailyLoopTest {
         await(ROWS, "[1]");
 
         assertThat(project.run("db reset").status()).isZero();
+        await(ROWS, "[]");
+
+        await("insert into note values (2)", "changed 1");
+        FileTree.delete(project.home().resolve("data"));
+        Files.writeString(project.source("Main"), "\n", StandardOpenOption.APPEND);
         await(ROWS, "[]");
     }
 

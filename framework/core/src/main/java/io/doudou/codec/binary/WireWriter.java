@@ -108,7 +108,7 @@ final class WireWriter extends JsonWriter {
         var writer = new WireWriter(out, WireMessage.of(shape).whole());
         byte[] message;
         try {
-            codec.write(writer, value);
+            writeNamingNull(codec, writer, value);
             if (writer.frame != null) {
                 throw new FallbackToJson();
             }
@@ -121,6 +121,17 @@ final class WireWriter extends JsonWriter {
             POOL.put(out);
         }
         return message;
+    }
+
+    private static <T extends @Nullable Object> void writeNamingNull(
+            JsonCodec<T> codec, JsonWriter writer, T value) {
+        try {
+            codec.write(writer, value);
+        } catch (NullPointerException failure) {
+            // Fails at the same member, and names it.
+            var _ = JsonWriter.write(codec, value);
+            throw failure;
+        }
     }
 
     @Override
