@@ -139,8 +139,15 @@ final class ClusterRunner implements Runner {
         updateModel(loads);
         var forced = new HashSet<>(mustReload);
         forced.retainAll(built.keySet());
-        parts.databases().prepare(plan.services(), built, parts.nodes()::suspend);
+        boolean isOpen = parts.nodes().isOpen();
+        if (isOpen) {
+            parts.databases().prepare(plan.services(), built, parts.nodes()::suspend);
+        }
         parts.nodes().update(options.started(plan.services()), layouts(), loads, forced);
+        if (!isOpen) {
+            // No node has code yet, so their processes can start meanwhile.
+            parts.databases().prepare(plan.services(), built, _ -> {});
+        }
         mustReload.removeAll(forced);
     }
 

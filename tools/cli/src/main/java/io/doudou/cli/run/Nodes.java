@@ -63,6 +63,10 @@ final class Nodes implements AutoCloseable {
         advance();
     }
 
+    synchronized boolean isOpen() {
+        return isOpen;
+    }
+
     /** Makes the requests to these services wait for {@link #update} or {@link #release}. */
     synchronized void hold(List<LocalService> services) {
         services.forEach(service -> sendToReady(service, new LiveCommand.Hold()));

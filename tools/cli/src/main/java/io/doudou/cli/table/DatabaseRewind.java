@@ -30,6 +30,14 @@ import java.util.stream.Collectors;
  */
 record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal) {
 
+    /** Whether the database has run exactly these files, as at most starts. */
+    boolean agreesWith(MigrationHistory files) throws IOException, SQLException {
+        var history = database.history();
+        return history.conflictsWith(files).isEmpty()
+                && history.pendingOf(files).isEmpty()
+                && !isUnfinished(history);
+    }
+
     /** For a project with earlier defaults, whose database stays as it is. */
     void report(MigrationHistory files) throws IOException, SQLException {
         var conflicts = database.history().conflictsWith(files);

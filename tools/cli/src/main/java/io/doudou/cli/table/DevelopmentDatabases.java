@@ -73,15 +73,11 @@ public final class DevelopmentDatabases {
             }
             var files = MigrationHistory.ofFiles(classes);
             if (!new Seen(files, owned.get().folder()).equals(seen.get(home))) {
-                var obstacle = obstacle(home, settings, files, jars);
-                if (obstacle.isPresent()) {
+                stop.run();
+                if (rewind.agreesWith(files)) {
                     rewind.forgetAttempt();
-                    terminal.warning(
-                            "edited migrations of %s are not taken back, because %s; for an empty database: doudou db reset"
-                                    .formatted(rewind.service(), obstacle.get()));
                 } else {
-                    stop.run();
-                    follow(home, rewind, files);
+                    follow(home, rewind, files, obstacle(home, settings, files, jars));
                 }
                 seen.put(home, new Seen(files, owned.get().folder()));
             }
@@ -92,9 +88,16 @@ public final class DevelopmentDatabases {
         }
     }
 
-    private static void follow(Path home, DatabaseRewind rewind, MigrationHistory files)
+    private void follow(
+            Path home, DatabaseRewind rewind, MigrationHistory files, Optional<String> obstacle)
             throws IOException, SQLException {
-        if (BuildDefaults.binds(StricterRule.SCHEMA_AGREEMENT, home)) {
+        if (obstacle.isPresent()) {
+            rewind.forgetAttempt();
+            terminal.warning(
+                    "edited migrations of %s are not taken back, because %s; for an empty database: doudou db reset"
+                            .formatted(rewind.service(), obstacle.get()));
+        } else if (BuildDefaults.binds(StricterRule.SCHEMA_AGREEMENT, home)) {
+
             rewind.follow(files);
         } else {
             rewind.report(files);
