@@ -55,6 +55,7 @@ record ProjectModule(
                             "task",
                             "time",
                             "transport",
+                            "work",
                             "warning",
                             "wellknown")
                     .with(JACKSON);
