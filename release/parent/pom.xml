@@ -34,8 +34,6 @@
     <!-- Further JVM flags for tests, beside those that plugins such as JaCoCo put into argLine. -->
     <doudou.test.flags />
     <argLine />
-    <!-- -Dtest=OneTest also reaches the modules that are built first, which lack that test. -->
-    <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencyManagement>
@@ -359,6 +357,18 @@
         </plugins>
       </build>
     </profile>
+    <!-- -Dtest=OneTest also reaches the API modules that are built first. Where tests exist, a misspelt name still fails. -->
+    <profile>
+      <id>doudou-no-tests</id>
+      <activation>
+        <file>
+          <missing>${basedir}/src/test/java</missing>
+        </file>
+      </activation>
+      <properties>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+      </properties>
+    </profile>
     <!--
       Maven also keeps the copy of a removed migration, such as that of another branch. So each build copies them anew.
     -->
@@ -380,7 +390,7 @@
               <execution>
                 <?m2e ignore?>
                 <id>copied-migrations</id>
-                <phase>process-sources</phase>
+                <phase>initialize</phase>
                 <goals>
                   <goal>clean</goal>
                 </goals>
@@ -392,6 +402,8 @@
                       <includes>
                         <include>classes/db/migration/**</include>
                         <include>test-classes/db/migration/**</include>
+                        <!-- With these, migrations from another artifact would not be extracted again. -->
+                        <include>dependency-maven-plugin-markers/**</include>
                       </includes>
                       <excludes>
                         <exclude>**/*.class</exclude>
