@@ -116,10 +116,10 @@ record InProcessClient(
 
     /** The caller must wait for a method that runs to its end on the caller's own thread. */
     private TimeLimit interruptAt(Outgoing request, TimeLimit limit) {
-        return MethodThread.staysOnCallingThread()
-                        && parts.dispatcher().completion().runsToEnd(route(request))
+        var completion = parts.dispatcher().completion();
+        return MethodThread.staysOnCallingThread() && completion.runsToEnd(route(request))
                 ? new TimeLimit(
-                        ticker.nanos() + parts.limits().requestNanos(), false, limit.description())
+                        ticker.nanos() + completion.limitNanos(), false, limit.description())
                 : limit;
     }
 

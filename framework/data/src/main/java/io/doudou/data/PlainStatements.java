@@ -29,7 +29,6 @@ final class PlainStatements {
     private final TableSql table;
     private final Dialect dialect;
     private final Field<?>[] fields;
-    private final boolean hasArrays;
     private final @Nullable JoinedQueries tree;
     private final IdentityHashMap<Field<?>, Integer> columns = new IdentityHashMap<>();
     private final Map<String, PlainSql> cache = new ConcurrentHashMap<>();
@@ -48,7 +47,6 @@ final class PlainStatements {
             TableSql table, Dialect dialect, Field<?>[] fields, @Nullable JoinedQueries tree) {
         this.tree = tree;
         this.fields = fields;
-        this.hasArrays = table.columns().stream().anyMatch(it -> it.type() instanceof ArrayType);
         this.table = table;
         this.dialect = dialect;
         for (int i = 0; i < fields.length; i++) {
@@ -58,7 +56,6 @@ final class PlainStatements {
 
     /** A query as SQL with its values; null when jOOQ has to write it. */
     @Nullable PlainStatement of(Condition where, OrderField<?>... order) {
-        if (hasArrays) {}
         var query = new PlainQuery(columns);
         return query.read(ofTenant(where), order)
                 ? new PlainStatement(sql(query), query.values(), dialect)

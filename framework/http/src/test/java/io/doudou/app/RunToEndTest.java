@@ -21,6 +21,7 @@ import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.selector.Selection;
 import io.doudou.testkit.LogLines;
+import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -150,6 +151,33 @@ class RunToEndTest {
 
             assertThat(outcome.get()).isEqualTo("interrupted");
             assertThat(log.with(path + ") is interrupted, because the server stops")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aCallThatMeetsTheTimeLimitNamesTheWriteToo() {
+        start(
+                Via.THIS_PROCESS,
+                Map.of("GDD_HTTP_REQUEST_TIMEOUT", "200ms"),
+                _ -> {
+                    eventually(
+                            () ->
+                                    CallScope.current()
+                                            .remaining(Ticker.system())
+                                            .orElseThrow()
+                                            .isZero());
+                    app.client("till").none(Call.of("Ping", "GET", "/ping"));
+                    return Response.noContent();
+                });
+        try (var log = new LogLines("io.doudou.http.dispatch")) {
+            eventually(
+                    () ->
+                            call(client) != null
+                                    && !log.with(
+                                                    path
+                                                            + ") is interrupted, because"
+                                                            + " GDD_HTTP_REQUEST_TIMEOUT")
+                                            .isEmpty());
         }
     }
 

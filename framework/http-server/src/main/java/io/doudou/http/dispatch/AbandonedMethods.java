@@ -92,6 +92,9 @@ public final class AbandonedMethods {
         // Written under the lock of the cancellation.
         private @Nullable Thread timer;
 
+        // Guarded by this.
+        private boolean hasWarned;
+
         /**
          * @param count of the route's abandoned calls
          * @param startNanos of the time limit; empty if that begins when the caller leaves
@@ -129,7 +132,11 @@ public final class AbandonedMethods {
         }
 
         @Override
-        public void stopped(String reason) {
+        public synchronized void stopped(String reason) {
+            if (hasWarned) {
+                return;
+            }
+            hasWarned = true;
             scope.call(
                     () -> {
                         LOG.log(

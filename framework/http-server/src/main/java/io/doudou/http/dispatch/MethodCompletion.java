@@ -52,6 +52,10 @@ public final class MethodCompletion {
         return abandoned;
     }
 
+    public long limitNanos() {
+        return limitNanos;
+    }
+
     public boolean runsToEnd(Route route) {
         return isEnabled && mayWrite(route);
     }
@@ -86,12 +90,16 @@ public final class MethodCompletion {
     private Response toEnd(Route route, AtomicInteger count, Handler method, Request request)
             throws Exception {
         long now = ticker.nanos();
-        if (now - CallScope.current().deadlineNanos().orElse(now) > 0) {
+        long deadline = CallScope.current().deadlineNanos().orElse(now + limitNanos);
+        if (now - deadline > 0) {
             throw notBegun();
         }
+        // The caller's deadline would keep the method's later calls from going out.
+        boolean isOfCaller = ScopeHeaders.timeoutNanos(FieldList.of(request.headers())).isPresent();
+        long end = isOfCaller ? now + limitNanos : deadline;
         var cancellation = Cancellation.ofThisThread();
         if (cancellation == null || cancellation.isProtected()) {
-            return until(now + limitNanos, method, request);
+            return until(end, method, request);
         }
         // The time of an upload does not count.
         var start =
@@ -101,7 +109,13 @@ public final class MethodCompletion {
             throw notBegun();
         }
         try {
-            return until(now + limitNanos, method, request);
+            return until(end, method, request);
+        } catch (Cancelled cut) {
+            // One of its calls may notice the time limit before the server does.
+            if (ticker.nanos() - end >= 0) {
+                run.stopped(AbandonedMethods.TIME_LIMIT);
+            }
+            throw cut;
         } finally {
             cancellation.unprotect();
             run.end();
@@ -112,12 +126,11 @@ public final class MethodCompletion {
         return new Cancelled("the caller left before the handler began");
     }
 
-    /** The caller's deadline would keep the method's later calls from going out. */
     private static Response until(long endNanos, Handler method, Request request) throws Exception {
-        if (ScopeHeaders.timeoutNanos(FieldList.of(request.headers())).isEmpty()) {
+        var scope = CallScope.current();
+        if (scope.deadlineNanos().orElse(endNanos) == endNanos) {
             return method.handle(request);
         }
-        var scope = CallScope.current();
         return new CallScope(
                         scope.requestId(),
                         OptionalLong.of(endNanos),
