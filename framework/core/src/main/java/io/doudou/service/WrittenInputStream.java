@@ -3,12 +3,15 @@ package io.doudou.service;
 import io.doudou.call.CallScope;
 import io.doudou.stream.Source;
 import io.doudou.stream.progress.WriterSources;
+import io.doudou.work.Cancellation;
+import io.doudou.work.Work;
 
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InterruptedIOException;
 import java.io.OutputStream;
+import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
@@ -47,7 +50,21 @@ final class WrittenInputStream extends InputStream {
     private static boolean write(Download.Writer writer, Source.Sink<byte[]> sink)
             throws Exception {
         var out = new BufferedOutputStream(new Chunks(sink), CHUNK_BYTES);
-        writer.writeTo(out);
+        var request = Cancellation.of(Work.current());
+        int writesBefore = request == null ? 0 : request.writes();
+        try {
+            writer.writeTo(out);
+        } catch (Exception failure) {
+            if (request != null && request.hasCallerLeft() && request.writes() != writesBefore) {
+                System.getLogger(Download.class.getName())
+                        .log(
+                                Level.WARNING,
+                                "the writer of a download was cancelled after it had changed data,"
+                                        + " so its work may be half done: make the changes in the"
+                                        + " method itself");
+            }
+            throw failure;
+        }
         out.flush();
         return true;
     }

@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import java.lang.ScopedValue.CallableOp;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.IntConsumer;
 
 /**
  * Decides whether the threads of one request are interrupted. A caller that leaves interrupts them,
@@ -20,6 +21,7 @@ public final class Cancellation {
     private volatile boolean hasCallerLeft;
     private volatile @Nullable Thread thread;
     private volatile int writes;
+    private volatile @Nullable IntConsumer apart;
 
     // Guarded by this.
     private @Nullable Set<Thread> tasks;
@@ -43,11 +45,20 @@ public final class Cancellation {
 
     private Cancellation(@Nullable Cancellation outer) {
         this.outer = outer;
+        this.apart = outer == null ? null : outer.apart;
     }
 
     /** For a thread that works for the current request, but is not interrupted with it. */
     public static Cancellation apartFromCurrent() {
         return new Cancellation(KEY.get());
+    }
+
+    /**
+     * Lets the server wait for the threads of {@link #apartFromCurrent}: it gets 1 and then -1 for
+     * each.
+     */
+    public void countApartIn(IntConsumer counter) {
+        apart = counter;
     }
 
     /** Null outside of a request. */
@@ -84,11 +95,18 @@ public final class Cancellation {
     /** Runs the handler on this thread. Called once. */
     public <R extends @Nullable Object, X extends Throwable> R call(
             CallableOp<? extends R, X> handler) throws X {
+        var counter = outer == null ? null : apart;
+        if (counter != null) {
+            counter.accept(1);
+        }
         begin();
         try {
             return KEY.<R, X>call(this, handler);
         } finally {
             end();
+            if (counter != null) {
+                counter.accept(-1);
+            }
         }
     }
 

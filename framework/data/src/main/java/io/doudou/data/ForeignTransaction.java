@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import io.doudou.data.sql.PureQueries;
 import io.doudou.work.ConfinedPart;
 import io.doudou.work.Handover;
 
@@ -19,6 +20,16 @@ record ForeignTransaction(Session session, Handover way, boolean isStrict) imple
                     + " so a rollback would not undo it: write on the transaction's own thread, or"
                     + " start the work in database.afterCommit";
 
+    private static final String FUNCTION =
+            "this query calls a function that may write, on another thread than the transaction in"
+                    + " which its task was started: run it in a read-only transaction, or on the"
+                    + " transaction's own thread";
+
+    private static final String ACTION =
+            "afterCommit is called on another thread than the transaction in which its work was"
+                    + " started, so the action would also run after a rollback: call it on the"
+                    + " transaction's own thread";
+
     /** Statements whose text does not show what they change. */
     private static final Pattern OPAQUE =
             Pattern.compile("(?i)[\\s{?=]*(call|do|copy|load|execute|refresh)\\b");
@@ -28,21 +39,52 @@ record ForeignTransaction(Session session, Handover way, boolean isStrict) imple
         return this;
     }
 
+    /** Refuses a statement that may write. */
+    void check(StatementListener.Execution execution, Connections connections) throws SQLException {
+        if (mayWrite(execution.sql(), connections.dialect())) {
+            if (refuses(ESCAPES, connections)) {
+                throw new SQLException(ESCAPES);
+            }
+        } else if (way == Handover.TASK
+                && callsUnknownFunction(execution, connections.dialect())
+                && refuses(FUNCTION, connections)) {
+            throw new SQLException(FUNCTION);
+        }
+    }
+
+    /** Refuses an action that would run at once, and not after this transaction's commit. */
+    void checkAfterCommit(Connections connections) {
+        if (refuses(ACTION, connections)) {
+            throw new StatementRefused(ACTION, null);
+        }
+    }
+
+    private static boolean callsUnknownFunction(
+            StatementListener.Execution execution, Dialect dialect) throws SQLException {
+        var statement = execution.statement();
+        return !dialect.isEmbedded()
+                && statement != null
+                && !PureQueries.onlyReads(execution.sql(), dialect.product())
+                && !statement.getConnection().isReadOnly();
+    }
+
     /** A task is also refused after the transaction's end, or a race would decide. */
-    void check(String sql, Connections connections) throws SQLException {
+    private boolean refuses(String reason, Connections connections) {
         boolean isTask = way == Handover.TASK;
-        if (!(isTask || session.isOpen()) || !mayWrite(sql, connections.dialect())) {
-            return;
+        if (!isTask && !session.isOpen()) {
+            return false;
         }
-        if (!isTask && !isStrict) {
-            connections
-                    .callSiteWarnings()
-                    .warn(ESCAPES + " (it joins or is refused from doudou.defaults 0.6.0 on)");
-            return;
-        }
+        boolean refuses = isTask || isStrict;
         // The exception may go into a future that the program never reads.
-        connections.callSiteWarnings().warn(ESCAPES);
-        throw new SQLException(ESCAPES);
+        connections
+                .callSiteWarnings()
+                .warn(
+                        refuses
+                                ? reason
+                                : reason
+                                        + " (it joins or is refused from doudou.defaults 0.6.0"
+                                        + " on)");
+        return refuses;
     }
 
     static boolean mayWrite(String sql, Dialect dialect) {

@@ -59,6 +59,10 @@ final class Transactions {
 
     void afterCommit(Runnable action) {
         var session = current();
+        var foreign = sessions.foreign();
+        if (foreign != null && session == null) {
+            foreign.checkAfterCommit(connections);
+        }
         if (session == null) {
             action.run();
         } else {
@@ -93,7 +97,7 @@ final class Transactions {
         if (foreign != null) {
             return connections.connect(
                     execution -> {
-                        foreign.check(execution.sql(), connections);
+                        foreign.check(execution, connections);
                         return _ -> {};
                     });
         }

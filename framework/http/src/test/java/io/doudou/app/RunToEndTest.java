@@ -10,6 +10,7 @@ import static java.util.concurrent.TimeUnit.MINUTES;
 
 import io.doudou.call.CallScope;
 import io.doudou.call.Parallel;
+import io.doudou.call.Uninterruptible;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.fault.Fault;
 import io.doudou.http.Call;
@@ -36,6 +37,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Supplier;
 
 /** A caller that leaves cancels a read, but not a method that may write, in every protocol. */
 class RunToEndTest {
@@ -182,8 +184,34 @@ class RunToEndTest {
     }
 
     @Test
+    void theFaultOfATaskIsThatOfItsMethod() {
+        var refusal = new Fault(409, "till.closed", "The till is closed.");
+        Supplier<Response> task =
+                () -> {
+                    throw refusal;
+                };
+        start(
+                Via.HTTP,
+                Map.of(),
+                _ -> CompletableFuture.supplyAsync(task, Parallel.executor()).join());
+
+        assertThat(call(client)).isEqualTo(refusal);
+    }
+
+    @Test
+    void theShutdownWaitsForUninterruptibleWorkOfARead() throws Exception {
+        verb = "GET";
+        start(Via.HTTP, Map.of(), _ -> Uninterruptible.call(this::work));
+        checkThatTheShutdownWaits();
+    }
+
+    @Test
     void theShutdownWaitsForAnAbandonedWrite() throws Exception {
         start(Via.HTTP, Map.of(), _ -> work());
+        checkThatTheShutdownWaits();
+    }
+
+    private void checkThatTheShutdownWaits() throws Exception {
         hangUp();
         var stopping = Thread.startVirtualThread(app::close);
 

@@ -17,6 +17,7 @@ import io.doudou.data.Database;
 import io.doudou.data.DatabaseOptions;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
+import io.doudou.data.Transaction;
 import io.doudou.data.schema.Tables;
 import io.doudou.data.transaction.Posting;
 import io.doudou.data.transaction.PostingDao;
@@ -27,6 +28,7 @@ import io.doudou.time.Ticker;
 
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -102,6 +104,37 @@ class TransactionThreadsTest {
             assertThat(postings.selectAll()).hasSize(1);
             assertThat(log.with("joins or is refused from doudou.defaults 0.6.0")).isNotEmpty();
         }
+    }
+
+    @Test
+    void aTaskCannotAddAnActionThatWouldOutliveARollback() {
+        open("0.6.0");
+
+        assertThatThrownBy(
+                        () ->
+                                database.transaction(
+                                        () ->
+                                                Way.EXECUTOR.run(
+                                                        () -> database.afterCommit(() -> {}))))
+                .hasMessageContaining("would also run after a rollback");
+    }
+
+    @Test
+    @Tag("system")
+    void aTaskCallsAnUnknownFunctionOnlyInAReadOnlyTransaction() {
+        database = Database.at(Databases.create(Dialect.POSTGRES));
+        Runnable query =
+                () ->
+                        assertThat(database.jooq().fetchValue("select reverse('ab')"))
+                                .isEqualTo("ba");
+
+        database.transaction(
+                () -> {
+                    assertThatThrownBy(() -> Way.EXECUTOR.run(query))
+                            .hasMessageContaining("a function that may write");
+                    Way.EXECUTOR.run(
+                            () -> database.transaction(Transaction.PLAIN.readOnly(), query::run));
+                });
     }
 
     @Test

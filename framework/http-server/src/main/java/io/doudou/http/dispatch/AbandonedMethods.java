@@ -35,6 +35,7 @@ public final class AbandonedMethods {
     // Guarded by this. A cancellation calls in with its own lock, so none is called under this one.
     private final Set<Run> running = new HashSet<>();
     private boolean isClosed;
+    private int uninterruptible;
 
     AbandonedMethods(Ticker ticker) {
         this.ticker = ticker;
@@ -43,7 +44,7 @@ public final class AbandonedMethods {
     /** Waits until all have ended; returns whether they did in time. */
     public synchronized boolean awaitEnd(Duration grace) throws InterruptedException {
         long end = Ticker.system().nanos() + grace.toNanos();
-        while (!running.isEmpty()) {
+        while (!running.isEmpty() || uninterruptible > 0) {
             long left = end - Ticker.system().nanos();
             if (left <= 0) {
                 return false;
@@ -61,6 +62,12 @@ public final class AbandonedMethods {
             left = List.copyOf(running);
         }
         left.forEach(run -> run.cancellation.stop(SHUTDOWN));
+    }
+
+    /** Counts the work in {@code Uninterruptible}, which also outlasts the connection of a read. */
+    synchronized void countUninterruptible(int change) {
+        uninterruptible += change;
+        notifyAll();
     }
 
     /** False if the server has stopped. */

@@ -6,6 +6,7 @@ import io.doudou.http.Body;
 import io.doudou.http.FieldList;
 import io.doudou.http.Handler;
 import io.doudou.http.Request;
+import io.doudou.http.RequestEnd;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.wire.ScopeHeaders;
@@ -18,6 +19,7 @@ import java.lang.System.Logger.Level;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
 /**
@@ -36,6 +38,7 @@ public final class MethodCompletion {
     private final long limitNanos;
     private final Ticker ticker;
     private final AbandonedMethods abandoned;
+    private final IntConsumer uninterruptible;
 
     /**
      * @param isEnabled false for a project with earlier defaults
@@ -46,6 +49,7 @@ public final class MethodCompletion {
         this.limitNanos = limitNanos;
         this.ticker = ticker;
         this.abandoned = new AbandonedMethods(ticker);
+        this.uninterruptible = abandoned::countUninterruptible;
     }
 
     public AbandonedMethods abandoned() {
@@ -76,7 +80,8 @@ public final class MethodCompletion {
      *
      * @param refusal responds to a request that is shed
      */
-    Handler aroundMethod(Route route, Handler method, Handler refusal) {
+    Handler aroundMethod(Route route, Handler filtered, Handler refusal) {
+        var method = isEnabled ? new TaskFailures(filtered) : filtered;
         if (!runsToEnd(route)) {
             return request -> cancellable(route, method, request);
         }
@@ -110,12 +115,16 @@ public final class MethodCompletion {
         }
         try {
             return until(end, method, request);
-        } catch (Cancelled cut) {
+        } catch (Exception failure) {
             // One of its calls may notice the time limit before the server does.
-            if (ticker.nanos() - end >= 0) {
+            if (failure instanceof Cancelled && ticker.nanos() - end >= 0) {
                 run.stopped(AbandonedMethods.TIME_LIMIT);
+            } else if (start.isEmpty()
+                    && cancellation.writes() > 0
+                    && RequestEnd.of(request).isCausedByClient(failure)) {
+                run.stopped("its caller left before the whole body had arrived");
             }
-            throw cut;
+            throw failure;
         } finally {
             cancellation.unprotect();
             run.end();
@@ -140,12 +149,12 @@ public final class MethodCompletion {
                 .call(() -> method.handle(request));
     }
 
-    private static Response cancellable(Route route, Handler method, Request request)
-            throws Exception {
+    private Response cancellable(Route route, Handler method, Request request) throws Exception {
         var cancellation = Cancellation.of(Work.current());
         if (cancellation == null) {
             return new Cancellation().call(() -> cancellable(route, method, request));
         }
+        cancellation.countApartIn(uninterruptible);
         int writesBefore = cancellation.writes();
         try {
             return method.handle(request);
@@ -174,7 +183,6 @@ public final class MethodCompletion {
                 AbandonedMethods.describe(route),
                 mayWrite(route)
                         ? "it runs to its end from doudou.defaults 0.6.0 on"
-                        : "put its writes into one transaction or Uninterruptible, or make it a"
-                                + " POST");
+                        : "put its writes into one transaction, or into Uninterruptible");
     }
 }
