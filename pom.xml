@@ -126,10 +126,11 @@
     <mysql-driver.version>26.10.0</mysql-driver.version>
     <mysql-server.version>8.0.12-5</mysql-server.version>
     <postgresql-driver.version>42.7.15</postgresql-driver.version>
-    <netty.version>4.2.22.Final</netty.version>
+    <netty.version>4.2.18.Final</netty.version>
     <jakarta.validation.version>3.1.1</jakarta.validation.version>
     <javapoet.version>0.23.0</javapoet.version>
-    <logback.version>1.6.10</logback.version>
+    <!-- The line of Spring Boot: logback-classic 1.6 fails beside its logback-core 1.5. -->
+    <logback.version>1.5.38</logback.version>
     <log4j.version>2.26.1</log4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
@@ -161,7 +162,7 @@
     <doudou.test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</doudou.test.jvm>
     <!-- A module adds its own JVM arguments for tests here. -->
     <argLine />
-    <zookeeper.version>3.10.0</zookeeper.version>
+    <zookeeper.version>3.9.6</zookeeper.version>
   </properties>
 
   <dependencyManagement>

@@ -253,7 +253,7 @@
       <dependency>
         <groupId>io.netty</groupId>
         <artifactId>netty-bom</artifactId>
-        <version>4.2.22.Final</version>
+        <version>4.2.18.Final</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>
@@ -305,7 +305,7 @@
       <dependency>
         <groupId>org.apache.zookeeper</groupId>
         <artifactId>zookeeper</artifactId>
-        <version>3.10.0</version>
+        <version>3.9.6</version>
       </dependency>
       <dependency>
         <groupId>org.apache.kafka</groupId>
@@ -355,12 +355,12 @@
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
-        <version>1.6.10</version>
+        <version>1.5.38</version>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-core</artifactId>
-        <version>1.6.10</version>
+        <version>1.5.38</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>

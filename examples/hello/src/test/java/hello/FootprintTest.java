@@ -32,7 +32,7 @@ class FootprintTest {
             http.language http.loop http.memory http.overload http.protocol http.retry http.server http.socket
             http.text http.wire log4j logback logging management mdns option option.folder outgoing plugin
             process protobuf protocol registry release release.start security stream system task time
-            transport warning websocket
+            transport warning websocket work
             """;
 
     private final Path folder;

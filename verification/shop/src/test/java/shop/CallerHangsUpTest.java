@@ -8,6 +8,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.app.Application;
 import io.doudou.data.DatabaseOptions;
+import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.testkit.DatabaseServer;
 import io.doudou.testkit.LogLines;
@@ -33,7 +34,10 @@ import java.util.UUID;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 
-/** An HTTP caller closes its connection while its handler waits for PostgreSQL. */
+/**
+ * An HTTP caller closes its connection while its handler waits for PostgreSQL. The defaults of
+ * 0.5.0 interrupt a write too.
+ */
 @Tag("system")
 @Isolated("reads the whole log")
 @Timeout(180)
@@ -57,6 +61,7 @@ class CallerHangsUpTest {
             var url = server.newDatabase();
             var settings =
                     Settings.none()
+                            .with(Option.text("GDD_DEFAULTS", ""), "0.5.0")
                             .with(DatabaseOptions.URL, url)
                             .with(DatabaseOptions.CONNECTIONS_MAX, POOL_SIZE);
             try (var shop = Shop.open(Application.onFreePort(settings)).start();

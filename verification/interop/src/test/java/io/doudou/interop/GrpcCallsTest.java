@@ -63,7 +63,7 @@ class GrpcCallsTest {
     @RegisterExtension private final TestPrograms programs = TestPrograms.atAddresses();
 
     private final CountDownLatch begun = new CountDownLatch(1);
-    private final CountDownLatch interrupted = new CountDownLatch(1);
+    private final CountDownLatch ranToItsEnd = new CountDownLatch(1);
 
     private Routes greeter() {
         return Routes.of("greeter", GrpcCallsTest.class)
@@ -94,14 +94,11 @@ class GrpcCallsTest {
         };
     }
 
-    private Response await(Request request) throws InterruptedException {
+    private Response await(Request request) {
         begun.countDown();
-        try {
-            new CountDownLatch(1).await();
-        } catch (InterruptedException stopped) {
-            interrupted.countDown();
-            throw stopped;
-        }
+        eventually(CallScope.current()::hasCallerLeft);
+        assertThat(Thread.interrupted()).isFalse();
+        ranToItsEnd.countDown();
         return Response.noContent();
     }
 
@@ -154,7 +151,7 @@ class GrpcCallsTest {
     }
 
     @Test
-    void aCallThatTakesTooLongEndsAtTheDeadlineOfItsCaller() throws InterruptedException {
+    void aCallEndsAtTheDeadlineOfItsCallerAndItsMethodGoesOn() throws InterruptedException {
         var caller = caller("-timeout", "300ms");
         // On a busy machine the deadline may pass before the handler begins.
         eventually(
@@ -162,7 +159,7 @@ class GrpcCallsTest {
                     caller.assertReply("Wait John", "error\tDeadlineExceeded\t.*");
                     return begun.getCount() == 0;
                 });
-        interrupted.await();
+        ranToItsEnd.await();
     }
 
     @Test
