@@ -55,7 +55,10 @@ final class CallState {
         var own = Work.current();
         var shown = ScopeMetadata.workOf(scope);
         var base = own.isEmpty() ? shown.handOver(Handover.SCOPE) : own;
-        return base.with(KEY, shown.get(KEY)).with(BOUND, scope);
+        var state = shown.get(KEY);
+        return state == null
+                ? base.with(KEY, null).with(BOUND, scope)
+                : base.with(KEY, state, BOUND, scope);
     }
 
     /** Returns the scope with the caller, attribution and step of this state. */

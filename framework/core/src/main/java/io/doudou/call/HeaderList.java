@@ -22,6 +22,12 @@ public class HeaderList {
     private String[] entries;
     private int length;
 
+    /**
+     * A bit for the length of each name that was added. Each request is asked for a dozen headers
+     * that it lacks, and most of these lookups end here.
+     */
+    private long nameLengths;
+
     /** Creates an empty list. */
     public HeaderList() {
         this.entries = new String[16];
@@ -31,12 +37,16 @@ public class HeaderList {
     protected HeaderList(String... namesAndValues) {
         this.entries = namesAndValues.clone();
         this.length = namesAndValues.length;
+        for (int i = 0; i < length; i += 2) {
+            nameLengths |= bitOf(entries[i]);
+        }
     }
 
     /** Creates a copy with spare capacity. */
     protected HeaderList(HeaderList other) {
         this.entries = Arrays.copyOf(other.entries, other.length + 4);
         this.length = other.length;
+        this.nameLengths = other.nameLengths;
     }
 
     /** Creates a list from alternating names and values. */
@@ -54,6 +64,7 @@ public class HeaderList {
         if (length == entries.length) {
             entries = Arrays.copyOf(entries, Math.max(8, 2 * length));
         }
+        nameLengths |= bitOf(name);
         entries[length++] = name;
         entries[length++] = value;
     }
@@ -66,6 +77,9 @@ public class HeaderList {
 
     /** Removes all values of {@code name}. */
     public void remove(String name) {
+        if (surelyLacks(name)) {
+            return;
+        }
         var kept = 0;
         for (int i = 0; i < length; i += 2) {
             if (!entries[i].equalsIgnoreCase(name)) {
@@ -94,12 +108,23 @@ public class HeaderList {
 
     /** The first value, or null; an {@code Optional} would cost an allocation in every request. */
     public @Nullable String get(String name) {
+        if (surelyLacks(name)) {
+            return null;
+        }
         for (int i = 0; i < length; i += 2) {
             if (entries[i].equalsIgnoreCase(name)) {
                 return entries[i + 1];
             }
         }
         return null;
+    }
+
+    private boolean surelyLacks(String name) {
+        return (nameLengths & bitOf(name)) == 0;
+    }
+
+    private static long bitOf(String name) {
+        return 1L << (name.length() % Long.SIZE);
     }
 
     /** All values of {@code name}, in their order. */

@@ -124,6 +124,19 @@ public final class Work {
         return put(key, part);
     }
 
+    /** Returns a copy with two parts, for the cost of one. */
+    public <T, U> Work with(Key<T> first, T firstPart, Key<U> second, U secondPart) {
+        if (indexOf(first) < parts.length || indexOf(second) < parts.length) {
+            return put(first, firstPart).put(second, secondPart);
+        }
+        var copy = Arrays.copyOf(parts, parts.length + 4);
+        copy[parts.length] = first;
+        copy[parts.length + 1] = firstPart;
+        copy[parts.length + 2] = second;
+        copy[parts.length + 3] = secondPart;
+        return new Work(copy, mayHaveEntered);
+    }
+
     /** Runs code in this context, and in no other. */
     public <R extends @Nullable Object, X extends Throwable> R call(CallableOp<? extends R, X> code)
             throws X {
