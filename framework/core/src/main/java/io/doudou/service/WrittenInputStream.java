@@ -26,6 +26,9 @@ final class WrittenInputStream extends InputStream {
     private final Source<byte[]> chunks;
     private ByteBuffer chunk = ByteBuffer.allocate(0);
 
+    /** The server may close a download before it tells the request that its caller has left. */
+    private volatile boolean isClosed;
+
     WrittenInputStream(Download.Writer writer) {
         var scope = withoutDeadline(CallScope.current());
         this.chunks =
@@ -47,15 +50,16 @@ final class WrittenInputStream extends InputStream {
                 scope.metadata());
     }
 
-    private static boolean write(Download.Writer writer, Source.Sink<byte[]> sink)
-            throws Exception {
+    private boolean write(Download.Writer writer, Source.Sink<byte[]> sink) throws Exception {
         var out = new BufferedOutputStream(new Chunks(sink), CHUNK_BYTES);
         var request = Cancellation.of(Work.current());
         int writesBefore = request == null ? 0 : request.writes();
         try {
             writer.writeTo(out);
         } catch (Exception failure) {
-            if (request != null && request.hasCallerLeft() && request.writes() != writesBefore) {
+            if (request != null
+                    && (isClosed || request.hasCallerLeft())
+                    && request.writes() != writesBefore) {
                 System.getLogger(Download.class.getName())
                         .log(
                                 Level.WARNING,
@@ -103,6 +107,7 @@ final class WrittenInputStream extends InputStream {
 
     @Override
     public void close() {
+        isClosed = true;
         chunks.close();
     }
 

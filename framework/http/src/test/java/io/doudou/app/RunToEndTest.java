@@ -13,22 +13,29 @@ import io.doudou.call.Parallel;
 import io.doudou.call.Uninterruptible;
 import io.doudou.codec.ServiceShapes;
 import io.doudou.fault.Fault;
+import io.doudou.http.Body;
 import io.doudou.http.Call;
 import io.doudou.http.Handler;
+import io.doudou.http.MediaType;
 import io.doudou.http.Passing;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.selector.Selection;
+import io.doudou.service.Download;
 import io.doudou.testkit.LogLines;
 import io.doudou.time.Ticker;
+import io.doudou.work.Cancellation;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.net.Socket;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -180,6 +187,55 @@ class RunToEndTest {
                                                             + ") is interrupted, because"
                                                             + " GDD_HTTP_REQUEST_TIMEOUT")
                                             .isEmpty());
+        }
+    }
+
+    @Test
+    void aWriteWhoseBodyIsCutIsNamed() throws Exception {
+        Handler importing =
+                request -> {
+                    Cancellation.noteWrite();
+                    begun.add(CallScope.current());
+                    ((Body.Stream) request.body()).content().readAllBytes();
+                    return Response.noContent();
+                };
+        var route = Route.of("Import", "POST", path, importing).consuming(MediaType.OCTETS);
+
+        try (var log = new LogLines("io.doudou.http.dispatch")) {
+            var headers =
+                    "Content-Type: application/octet-stream\r\nContent-Length: 9000000\r\n\r\n";
+            hangUpOn(route, headers + "a line\n".repeat(20_000));
+
+            log.await(path + ") is interrupted, because its caller left before the whole body");
+        }
+    }
+
+    @Test
+    void aDownloadThatIsCutAfterAWriteIsNamed() throws Exception {
+        Download.Writer exporting =
+                out -> {
+                    Cancellation.noteWrite();
+                    begun.add(CallScope.current());
+                    for (int i = 0; i < 100_000; i++) {
+                        out.write(new byte[8192]);
+                    }
+                };
+        Handler export = _ -> Response.download(Download.of("all.csv", "text/csv", exporting));
+
+        try (var log = new LogLines(Download.class)) {
+            hangUpOn(Route.of("Export", "GET", path, export), "\r\n");
+
+            log.await("the writer of a download was cancelled after it had changed data");
+        }
+    }
+
+    private void hangUpOn(Route route, String rest) throws Exception {
+        app = Local.application(Map.of()).serve(Routes.of("till", getClass()).route(route)).start();
+        var address = URI.create(app.address());
+        try (var socket = new Socket(address.getHost(), address.getPort())) {
+            var head = "%s %s HTTP/1.1\r\nHost: till\r\n".formatted(route.method(), path);
+            socket.getOutputStream().write((head + rest).getBytes(StandardCharsets.US_ASCII));
+            assertThat(begun.poll(1, MINUTES)).isNotNull();
         }
     }
 
