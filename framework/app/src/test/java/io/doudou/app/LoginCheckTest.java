@@ -12,6 +12,7 @@ import io.doudou.testkit.FreePort;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,6 +29,7 @@ import java.util.stream.Stream;
 
 /** The tests of this module run without {@code doudou-security}. */
 @SuppressWarnings("deprecation") // Backbone
+@Isolated("Application.from resets the loggers to which other tests listen")
 class LoginCheckTest {
 
     private static final String MARK = "META-INF/doudou/needs-login";
