@@ -30,6 +30,7 @@
     <module>framework/process</module>
     <module>framework/logging</module>
     <module>framework/jobs</module>
+    <module>framework/wiring</module>
     <module>framework/http-syntax</module>
     <module>framework/http-api</module>
     <module>framework/http-engine</module>
@@ -290,6 +291,11 @@
       <dependency>
         <groupId>io.doudou</groupId>
         <artifactId>doudou-jobs</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.doudou</groupId>
+        <artifactId>doudou-wiring</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

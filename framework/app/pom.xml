@@ -58,6 +58,10 @@
     </dependency>
     <dependency>
       <groupId>io.doudou</groupId>
+      <artifactId>doudou-wiring</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
       <artifactId>doudou-testkit</artifactId>
       <scope>test</scope>
     </dependency>

@@ -157,6 +157,11 @@
       </dependency>
       <dependency>
         <groupId>io.doudou</groupId>
+        <artifactId>doudou-wiring</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.doudou</groupId>
         <artifactId>doudou-http-syntax</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -17,6 +17,7 @@ module io.doudou.app {
     requires io.doudou.jobs;
     requires io.doudou.logging;
     requires io.doudou.process;
+    requires io.doudou.wiring;
 
     uses io.doudou.app.Extension;
     uses io.doudou.app.LogLibrary;

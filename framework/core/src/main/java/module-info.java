@@ -51,7 +51,8 @@ module io.doudou.core {
             io.doudou.app,
             io.doudou.generator,
             io.doudou.http.api,
-            io.doudou.management;
+            io.doudou.management,
+            io.doudou.wiring;
     exports io.doudou.debug to
             io.doudou.app;
     exports io.doudou.fault;
@@ -111,7 +112,8 @@ module io.doudou.core {
             io.doudou.kubernetes,
             io.doudou.management,
             io.doudou.nats,
-            io.doudou.security;
+            io.doudou.security,
+            io.doudou.wiring;
     exports io.doudou.selector;
     exports io.doudou.service;
     exports io.doudou.stream;
@@ -124,9 +126,11 @@ module io.doudou.core {
             io.doudou.data,
             io.doudou.gateway,
             io.doudou.http.server,
+            io.doudou.management,
             io.doudou.postgres,
             io.doudou.security,
-            io.doudou.testkit;
+            io.doudou.testkit,
+            io.doudou.wiring;
     exports io.doudou.task;
     exports io.doudou.time;
     exports io.doudou.time.pace to

@@ -35,6 +35,8 @@ import io.doudou.release.ProjectDefaults;
 import io.doudou.release.StricterRule;
 import io.doudou.selector.Selection;
 import io.doudou.system.ServiceIdentities;
+import io.doudou.system.SystemOptions;
+import io.doudou.system.WiredLinks;
 import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
@@ -44,6 +46,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -82,6 +85,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     private final Readiness readiness;
     private final Registration registration;
     private final Subscriptions subscriptions;
+    private final WiringCheck wiring;
     private final List<Routes> services = new ArrayList<>();
     private final List<Filter> filters = new ArrayList<>();
     private final List<Runnable> startActions = new ArrayList<>();
@@ -128,6 +132,7 @@ public final class Application implements AutoCloseable, ServiceClients {
                         ticker);
         this.subscriptions =
                 new Subscriptions(settings, connections, resources.all(), this::broker);
+        this.wiring = new WiringCheck(this::wiredLinks, subscriptions, ticker);
         this.readiness = new Readiness(lifecycle, resources, subscriptions);
         this.registration = new Registration(server, connections, lifecycle, readiness, random);
         this.jobs = new ScheduledJobs(registration, random);
@@ -149,7 +154,18 @@ public final class Application implements AutoCloseable, ServiceClients {
                 registration,
                 canary,
                 subscriptions,
+                wiring,
                 new LiveWatch(plugins, launch));
+    }
+
+    private Optional<WiredLinks> wiredLinks() {
+        var others = neighbourhood;
+        if (others != null) {
+            return others.wiredLinks();
+        }
+        return settings.get(SystemOptions.WIRING).isEmpty()
+                ? Optional.empty()
+                : Optional.of(WiredLinks.in(settings));
     }
 
     private Surface.Mounted view(ServerPlan plan) {
@@ -284,6 +300,7 @@ public final class Application implements AutoCloseable, ServiceClients {
         checkNotStarted();
         services.add(routes);
         observers.noteService(routes);
+        wiring.noteRoutes(routes, !settings.get(ApplicationOptions.SERVICE_NAME).isEmpty());
         return this;
     }
 
@@ -365,6 +382,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     public Application subscribe(Listeners listeners) {
         checkNotStarted();
         subscriptions.add(listeners);
+        wiring.noteSubscriber();
         return this;
     }
 
@@ -525,6 +543,11 @@ public final class Application implements AutoCloseable, ServiceClients {
         var others = neighbourhood;
         if (others != null) {
             others.noteClient(this);
+        }
+        // A third party has an address, and in a test a stand-in.
+        if (Clients.fixedAddresses(name, settings).isEmpty()
+                && (others == null || others.hasService(name))) {
+            wiring.noteClient(name);
         }
         return TypedClient.of(
                 name,

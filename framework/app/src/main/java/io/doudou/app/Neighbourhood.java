@@ -1,8 +1,10 @@
 package io.doudou.app;
 
 import io.doudou.system.AdvancingClock;
+import io.doudou.system.WiredLinks;
 
 import java.util.List;
+import java.util.Optional;
 
 /** The other applications of a test, as one of them sees them. */
 interface Neighbourhood {
@@ -15,6 +17,12 @@ interface Neighbourhood {
 
     /** The clock that the test advances. */
     AdvancingClock clock();
+
+    /** The links of the program whose code the current thread runs; empty for code of the test. */
+    Optional<WiredLinks> wiredLinks();
+
+    /** Whether one of the programs on the class path has this service. */
+    boolean hasService(String name);
 
     /** Called on the thread that asks an application for a client. */
     void noteClient(Application application);

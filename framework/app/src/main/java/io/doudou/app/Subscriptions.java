@@ -66,6 +66,11 @@ final class Subscriptions implements Feature {
         listeners.add(more);
     }
 
+    /** The subscriptions with their real names, once they are configured. */
+    List<Listeners.Listener> planned() {
+        return planned;
+    }
+
     boolean isEmpty() {
         return listeners.isEmpty();
     }

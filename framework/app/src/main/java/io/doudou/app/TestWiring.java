@@ -7,6 +7,8 @@ import io.doudou.system.AdvancingClock;
 import io.doudou.system.SystemKeys;
 import io.doudou.system.SystemModel;
 import io.doudou.system.SystemOptions;
+import io.doudou.system.SystemProgram.Trait;
+import io.doudou.system.WiredLinks;
 import io.doudou.system.Wiring;
 
 import java.security.KeyPairGenerator;
@@ -16,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
@@ -83,6 +86,16 @@ final class TestWiring implements Neighbourhood {
                                     application.changeSettings(
                                             own -> with(wiring.identityOf(it), own)));
         }
+    }
+
+    @Override
+    public Optional<WiredLinks> wiredLinks() {
+        return programs.running().filter(it -> it.has(Trait.CHECKS_WIRING)).map(WiredLinks::of);
+    }
+
+    @Override
+    public boolean hasService(String name) {
+        return programs.model().programs().stream().anyMatch(it -> it.services().contains(name));
     }
 
     @Override

@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param accepted a sentence for each break that was accepted
  * @param ordered a sentence for each change that needs an order, which only reviewers read
  * @param names the queues and jobs that the module's code names, such as {@code queue mailer}
+ * @param wiring how the module's program is connected with the rest of its system
  */
 public record Contract(
         List<Section> sections,
@@ -24,10 +25,14 @@ public record Contract(
         boolean isHttpOnly,
         List<String> accepted,
         List<String> ordered,
-        List<StoredName> names) {
+        List<StoredName> names,
+        List<WiringLine> wiring) {
 
     public static final int FIRST_FORMAT = 1;
     public static final int FORMAT = 2;
+
+    /** The format of a file that has wiring. Its sections are those of {@link #FORMAT}. */
+    static final int WIRED_FORMAT = 3;
 
     /** The checked-in resource that lists what a module has released. */
     public static final String FILE = "doudou.contract";
@@ -47,20 +52,25 @@ public record Contract(
         accepted = List.copyOf(accepted);
         ordered = isFirst ? List.of() : List.copyOf(ordered);
         names = isFirst ? List.of() : names.stream().distinct().sorted(StoredName.ORDER).toList();
+        wiring = isFirst ? List.of() : wiring.stream().distinct().sorted(WiringLine.ORDER).toList();
     }
 
     /** Each section keeps its own format. */
     public static Contract of(List<Section> sections) {
-        return new Contract(sections, FORMAT, false, List.of(), List.of(), List.of());
+        return new Contract(sections, FORMAT, false, List.of(), List.of(), List.of(), List.of());
     }
 
     /** What a file of that format can say of it. */
     public Contract inFormat(int other) {
-        return new Contract(sections, other, isHttpOnly, accepted, ordered, names);
+        return new Contract(sections, other, isHttpOnly, accepted, ordered, names, wiring);
     }
 
     public Contract withHttpOnly(boolean isSo) {
-        return new Contract(sections, format, isSo, accepted, ordered, names);
+        return new Contract(sections, format, isSo, accepted, ordered, names, wiring);
+    }
+
+    public Contract withWiring(List<WiringLine> lines) {
+        return new Contract(sections, format, isHttpOnly, accepted, ordered, names, lines);
     }
 
     /** The latest format for which all its sections say enough. */

@@ -38,6 +38,11 @@ final class ContractParser {
     private static final Map<String, Member.Kind> MEMBERS = byWord(Member.Kind.values());
     private static final Map<String, Attribute> ATTRIBUTES = byWord(Attribute.values());
 
+    private static final Map<String, WiringLine.Kind> WIRING = byWord(WiringLine.Kind.values());
+    private static final Map<String, WiringLine.Part> PARTS = byWord(WiringLine.Part.values());
+    private static final Map<String, WiringLine.Source> SOURCES =
+            Map.of("also", WiringLine.Source.ALSO, "never", WiringLine.Source.NEVER);
+
     private final Queue<Line> lines = new ArrayDeque<>();
 
     /** The types that the current section names, each with the first line that does. */
@@ -96,6 +101,7 @@ final class ContractParser {
     Contract parse(String text) {
         split(text.startsWith("\uFEFF") ? text.substring(1) : text);
         int format = format(lines.remove());
+        var wiring = wiring(format);
         boolean isHttpOnly = isHttpOnly();
         var accepted = sentences("accepted");
         var ordered = sentences("ordered");
@@ -108,7 +114,57 @@ final class ContractParser {
         }
         end(lines.remove());
         return new Contract(
-                List.copyOf(sections.values()), format, isHttpOnly, accepted, ordered, names);
+                List.copyOf(sections.values()),
+                format,
+                isHttpOnly,
+                accepted,
+                ordered,
+                names,
+                wiring);
+    }
+
+    /** Users type some of these lines, so they may stand anywhere. */
+    private List<WiringLine> wiring(int format) {
+        var wiring = new HashMap<WiringLine, WiringLine>();
+        for (var all = lines.iterator(); all.hasNext(); ) {
+            var line = all.next();
+            if (WIRING.containsKey(line.peek()) || SOURCES.containsKey(line.peek())) {
+                if (format == Contract.FIRST_FORMAT) {
+                    throw error(
+                            line.number(),
+                            "format 1 has no wiring; first raise the project's defaults, and run:"
+                                    + " doudou svc contract");
+                }
+                all.remove();
+                addWiring(wiringLine(line), wiring, line);
+            }
+        }
+        return List.copyOf(wiring.values());
+    }
+
+    /** A line of the user replaces the same one of the code. */
+    private static void addWiring(WiringLine added, Map<WiringLine, WiringLine> all, Line line) {
+        var plain = added.from(WiringLine.Source.CODE);
+        var earlier = all.getOrDefault(plain, plain);
+        if (earlier.equals(plain)) {
+            all.put(plain, added);
+        } else if (!added.equals(plain) && !added.equals(earlier)) {
+            throw error(line.number(), "an earlier line says the opposite; remove one of them");
+        }
+    }
+
+    private static WiringLine wiringLine(Line line) {
+        var source = SOURCES.containsKey(line.peek()) ? line.next(SOURCES) : WiringLine.Source.CODE;
+        var kind = line.next(WIRING);
+        if (kind == WiringLine.Kind.RUNS && !PARTS.containsKey(line.peek())) {
+            throw line.unexpected(line.peek());
+        }
+        var names = new ArrayList<String>();
+        while (names.size() < (line.words().isEmpty() ? kind.namesMin : kind.namesMax)) {
+            names.add(line.next("the name"));
+        }
+        line.end();
+        return new WiringLine(source, kind, names);
     }
 
     private boolean isHttpOnly() {
@@ -174,9 +230,9 @@ final class ContractParser {
 
     private static int format(Line line) {
         var text = String.join(" ", line.words());
-        for (int format = Contract.FIRST_FORMAT; format <= Contract.FORMAT; format++) {
+        for (int format = Contract.FIRST_FORMAT; format <= Contract.WIRED_FORMAT; format++) {
             if (text.equals("format " + format)) {
-                return format;
+                return Math.min(format, Contract.FORMAT);
             }
         }
         throw error(

@@ -18,12 +18,16 @@ final class ContractWriter {
 
     static String write(Contract contract) {
         var writer = new ContractWriter();
-        writer.text.append("format " + contract.format() + "\n");
+        boolean isWired = !contract.wiring().isEmpty();
+        writer.text.append(
+                "format " + (isWired ? Contract.WIRED_FORMAT : contract.format()) + "\n");
         writer.text.append(contract.isHttpOnly() ? "protocols http\n" : "");
         contract.accepted().forEach(each -> writer.line("accepted", each));
         contract.ordered().forEach(each -> writer.line("ordered", each));
         writer.text.append(contract.names().isEmpty() ? "" : "\n");
         contract.names().forEach(each -> writer.line(Words.of(each.kind()), each.name()));
+        writer.text.append(isWired ? "\n" : "");
+        contract.wiring().forEach(each -> writer.text.append(each.text()).append('\n'));
         contract.sections().forEach(writer::section);
         return writer.text.append("\nend\n").toString();
     }

@@ -8,6 +8,8 @@ import io.doudou.contract.Contract;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -61,6 +63,26 @@ public final class CompiledDefaults {
     CompiledDefaults(ClassLoader loader, String command) {
         this.loader = loader;
         this.command = command + " ";
+    }
+
+    /**
+     * Whether classes in this folder, or root of a jar, were compiled with defaults that have a
+     * rule.
+     */
+    public static boolean bindIn(Path classes, StricterRule rule) throws IOException {
+        if (!Files.isDirectory(classes.resolve(FOLDER))) {
+            return false;
+        }
+        try (var files = Files.walk(classes.resolve(FOLDER))) {
+            for (var each : files.filter(Files::isRegularFile).toList()) {
+                if (ReleaseNumber.of(Files.readString(each).strip())
+                        .filter(rule::binds)
+                        .isPresent()) {
+                    return true;
+                }
+            }
+            return false;
+        }
     }
 
     /** Every start runs this search, so it uses no streams and no lambdas. */

@@ -18,8 +18,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * The programs of a system, and how they depend on each other. {@link ProgramReader} derives them,
- * and {@link Wiring} turns them into settings.
+ * The programs of a system, and how they depend on each other. {@link Wiring} turns them into
+ * settings.
  *
  * @param programs sorted by name
  */
@@ -34,12 +34,14 @@ public record SystemModel(String name, List<SystemProgram> programs) {
                                             + " reach it",
                             Trait.UNKNOWN_CALLS,
                                     "computes the name of a service that it calls, so it may reach"
-                                            + " all programs",
+                                        + " all programs; to limit that, write \"never calls *\""
+                                        + " and a line \"also calls NAME\" for each into its"
+                                        + " doudou.contract",
                             Trait.UNKNOWN_QUEUES,
                                     "computes the name of a topic or queue, which therefore misses"
-                                            + " the events before its first start; list it in the"
-                                            + " publisher's "
-                                            + SystemOptions.QUEUES.key()));
+                                        + " the events before its first start; write \"never"
+                                        + " receives *\" and a line \"also receives TOPIC QUEUE\""
+                                        + " for each into its doudou.contract"));
 
     public SystemModel {
         programs = programs.stream().sorted(Comparator.comparing(SystemProgram::name)).toList();

@@ -61,8 +61,14 @@ public final class SystemOptions {
      */
     public static final Option<String> TLS_NAMES = OutgoingOptions.TLS_NAMES;
 
+    /**
+     * The services, calls and subscriptions that the program's contract records. The program
+     * reports any other in its log and in health.
+     */
+    public static final Option<String> WIRING = Option.text("GDD_SYSTEM_WIRING", "");
+
     public static final List<Option<?>> ALL =
-            List.of(SERVICES, QUEUES, IDENTITY, CALLERS, GATEWAY_KEY, TLS_NAMES);
+            List.of(SERVICES, QUEUES, WIRING, IDENTITY, CALLERS, GATEWAY_KEY, TLS_NAMES);
 
     private SystemOptions() {}
 

@@ -6,7 +6,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * What the classes of one program say about its place in a system.
+ * What the contract and the classes of one program say about its place in a system.
  *
  * @param name that of its module's folder
  * @param services the names under which it registers
@@ -51,7 +51,9 @@ public record SystemProgram(
         /** It computes the name of a topic or a queue that it subscribes to. */
         UNKNOWN_QUEUES,
         /** It publishes to topics that no contract names. */
-        UNKNOWN_TOPICS
+        UNKNOWN_TOPICS,
+        /** It compares what it does with {@link SystemOptions#WIRING}. */
+        CHECKS_WIRING
     }
 
     public boolean has(Trait trait) {

@@ -43,6 +43,9 @@ public record Wiring(SystemModel model, SystemKeys keys) {
         var variables = ofRelations(List.of(program));
         variables.putAll(identityOf(program));
         variables.putAll(program.has(Trait.GATEWAY) ? ofGateway() : ofService());
+        if (program.has(Trait.CHECKS_WIRING)) {
+            variables.put(SystemOptions.WIRING.key(), WiredLinks.of(program).text());
+        }
         variables.put(SystemOptions.TLS_NAMES.key(), String.join(",", place.hostNames()));
         variables.put(CONSOLE_KEY, place.hasConsoleLogin() ? keys.secret("console") : "");
         variables.put(

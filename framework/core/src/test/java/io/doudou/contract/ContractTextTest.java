@@ -54,7 +54,8 @@ class ContractTextTest {
                         true,
                         List.of(text),
                         List.of(text),
-                        List.of(new StoredName(StoredName.Kind.QUEUE, text)));
+                        List.of(new StoredName(StoredName.Kind.QUEUE, text)),
+                        List.of(WiringLine.Kind.RECEIVES.of(text, text)));
 
         assertThat(Contract.parse(contract.text())).isEqualTo(contract);
     }
@@ -64,7 +65,7 @@ class ContractTextTest {
             delimiter = '|',
             textBlock =
                     """
-                    format 1      | format 3      | line 1: format 3 needs a later release
+                    format 1      | format 4      | line 1: format 4 needs a later release
                     /order"       | /order        | line 3: a quote is not closed
                     query id      | qeury id      | line 4: "qeury" is not expected
                     returns Order | returns Ordre | line 5: the type Ordre is unknown
@@ -79,6 +80,40 @@ class ContractTextTest {
     void damageIsNamedWithItsLine(String good, String bad, String message) {
         assertThatThrownBy(() -> Contract.parse(TEXT.replace(good, bad)))
                 .hasMessageStartingWith(message);
+    }
+
+    @Test
+    void wiringMayBeTypedAnywhereAndReplacesTheSameLineOfTheCode() {
+        var typed =
+                "format 2\n"
+                        + "never calls mail\n"
+                        + "protocols http\n"
+                        + "calls mail\n"
+                        + "calls stock\n"
+                        + "end\n"
+                        + "also receives sold depot";
+
+        assertThat(Contract.parse(typed).text())
+                .contains("format 3\n")
+                .endsWith("\ncalls stock\nalso receives sold depot\nnever calls mail\n\nend\n");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    2 | also calls      | line 3: the name is missing
+                    2 | also calls a b  | line 3: "b" is not expected
+                    2 | also call a     | line 3: "call" is not expected
+                    2 | also runs kafka | line 3: "kafka" is not expected
+                    2 | also calls mail | line 3: an earlier line says the opposite
+                    1 | also calls a    | line 2: format 1 has no wiring
+                    """)
+    void mistypedWiringIsNamedWithItsLine(int format, String line, String message) {
+        var text = "format %d\nnever calls mail\n%s\nend".formatted(format, line);
+
+        assertThatThrownBy(() -> Contract.parse(text)).hasMessageStartingWith(message);
     }
 
     @Test

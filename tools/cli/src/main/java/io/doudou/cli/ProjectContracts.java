@@ -1,6 +1,7 @@
 package io.doudou.cli;
 
 import io.doudou.cli.change.GitRevision;
+import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.ModuleContract;
@@ -16,6 +17,7 @@ import io.doudou.contract.Break;
 import io.doudou.contract.Contract;
 import io.doudou.contract.MigrationVersions;
 import io.doudou.contract.MovedRoute;
+import io.doudou.contract.WiringLine;
 import io.doudou.release.StricterRule;
 
 import java.io.IOException;
@@ -40,7 +42,12 @@ final class ProjectContracts {
     ProjectContracts(CommandContext context, List<ModuleContract> modules) {
         this.context = context;
         this.terminal = context.terminal();
-        this.modules = modules.stream().filter(ModuleContract::hasContent).toList();
+        var system = context.builtSystem();
+        this.modules =
+                modules.stream()
+                        .map(each -> system.map(it -> it.withWiring(each)).orElse(each))
+                        .filter(ModuleContract::hasContent)
+                        .toList();
     }
 
     /** Builds the project of the current folder. */
@@ -115,7 +122,8 @@ final class ProjectContracts {
     }
 
     private void release() {
-        if (!isEmpty() && modules.stream().map(ModuleContract::file).noneMatch(Files::exists)) {
+        if (modules.stream().anyMatch(ModuleContract::canBreak)
+                && modules.stream().map(ModuleContract::file).noneMatch(Files::exists)) {
             terminal.warning(
                     "there is no %s, so nothing keeps the next version from breaking this one; run: %s"
                             .formatted(Contract.FILE, COMMAND));
@@ -125,7 +133,12 @@ final class ProjectContracts {
         if (outdated.stream().anyMatch(each -> each.isReleased() || wouldBeLost(each))) {
             check();
         }
-        outdated.forEach(this::write);
+        // The first release of a service's interface is also that of its wiring.
+        if (!outdated.isEmpty()) {
+            modules.stream()
+                    .filter(it -> outdated.contains(it) || (!it.isReleased() && it.hasNews()))
+                    .forEach(this::write);
+        }
     }
 
     /**
@@ -258,8 +271,15 @@ final class ProjectContracts {
         var shipped = modules.stream().map(each -> git.contract(each.file())).toList();
         try {
             for (int i = 0; i < modules.size(); i++) {
-                var isHttpOnly = modules.get(i).released().isHttpOnly();
-                modules.get(i).write(shipped.get(i).withHttpOnly(isHttpOnly).text());
+                var latest = modules.get(i).released();
+                var earlier = shipped.get(i).withHttpOnly(latest.isHttpOnly());
+                if (earlier.format() == Contract.FIRST_FORMAT
+                        && latest.wiring().stream().anyMatch(WiringLine::isOfUser)) {
+                    throw new Failure(
+                            "%s had format 1 at %s, which cannot keep the lines 'also' and 'never'; remove them, and add them again afterwards"
+                                    .formatted(path(modules.get(i)), revision));
+                }
+                modules.get(i).write(earlier.withWiring(latest.wiring()).text());
             }
             var rebuilt = compile(context);
             rebuilt.update(
@@ -292,9 +312,17 @@ final class ProjectContracts {
         if (module.hasNews()) {
             module.write(moved(module));
             terminal.line(terminal.green("  wrote ") + path(module) + " (check it in)");
+            module.droppedWiring().forEach(this::printDropped);
         } else {
             printKept(module);
         }
+    }
+
+    private void printDropped(WiringLine line) {
+        terminal.line(
+                Printable.of(
+                        "    removed '%s', which the code does not show; to keep it, write: %s"
+                                .formatted(line.text(), line.from(WiringLine.Source.ALSO).text())));
     }
 
     void printKept() {

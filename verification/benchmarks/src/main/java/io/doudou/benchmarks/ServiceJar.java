@@ -24,7 +24,7 @@ final class ServiceJar {
             Pattern.compile(
                     "lib/(jackson-core|jakarta|jspecify|nimbus|prometheus"
                         + "|doudou-(\\d|app|core|gateway|gomicro|gossip|grpc|http|jobs|log|management|mcp|mdns"
-                        + "|process|protobuf|security|websocket)"
+                        + "|process|protobuf|security|websocket|wiring)"
                         + "|netty-(buffer|codec-(base|compression|http)|common|handler-\\d"
                         + "|resolver-\\d|transport-(\\d|native-unix))).*");
 

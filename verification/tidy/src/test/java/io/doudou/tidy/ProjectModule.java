@@ -84,7 +84,8 @@ record ProjectModule(
                             "http-api",
                             "mcp",
                             "openapi",
-                            "postgres")
+                            "postgres",
+                            "wiring")
                     .with(
                             "com.sun.source",
                             "picocli",
@@ -113,6 +114,7 @@ record ProjectModule(
                                     "org.junit.jupiter.api.extension"),
                     onCore("process"),
                     onCore("jobs"),
+                    onCore("wiring"),
                     onCore("logging"),
                     onCore("http-syntax")
                             .owning(
@@ -160,7 +162,8 @@ record ProjectModule(
                                     "http-syntax",
                                     "jobs",
                                     "logging",
-                                    "process"),
+                                    "process",
+                                    "wiring"),
                     // Only a name under which programs require app and http-api.
                     alone("http").owning(),
                     onCore("management")

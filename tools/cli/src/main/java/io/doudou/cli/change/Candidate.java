@@ -5,7 +5,7 @@ import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Service;
 import io.doudou.contract.Contract;
 import io.doudou.contract.Section;
-import io.doudou.system.NamesInCode;
+import io.doudou.wiring.NamesInCode;
 
 import java.io.IOException;
 import java.lang.classfile.ClassFile;

@@ -5,9 +5,9 @@ import io.doudou.contract.MovedRoute;
 import io.doudou.option.Settings;
 import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
-import io.doudou.system.ProgramReader;
 import io.doudou.system.SystemModel;
 import io.doudou.system.SystemProgram;
+import io.doudou.wiring.ProgramReader;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -78,15 +78,41 @@ public final class BuiltSystem {
     }
 
     private SystemProgram read(Module program) {
+        // A line that the user has mistyped is named in the source, not among the classes.
+        var _ = ModuleContract.released(program.folder());
         try {
-            var modules = repository.needs(program).stream().map(Module::classes).toList();
             return ProgramReader.read(
-                    nameOf(program.folder()), modules, settings.apply(program.folder()));
+                    nameOf(program.folder()), classesOf(program), settings.apply(program.folder()));
         } catch (IOException | UncheckedIOException | IllegalArgumentException broken) {
-            throw new Failure(
-                    "cannot read " + program.classes() + ", so delete it: " + broken.getMessage(),
-                    broken);
+            throw unreadable(program, broken);
         }
+    }
+
+    /**
+     * Adds the wiring to the contract of a module that is one of the programs. Only that program
+     * need be built.
+     */
+    public ModuleContract withWiring(ModuleContract contract) {
+        for (var program : repository.whole().programsBelow(folder.root())) {
+            if (program.folder().resolve(ModuleContract.PATH).equals(contract.file())) {
+                try {
+                    return contract.withWiring(ProgramReader.linesInCode(classesOf(program)));
+                } catch (IOException | UncheckedIOException | IllegalArgumentException broken) {
+                    throw unreadable(program, broken);
+                }
+            }
+        }
+        return contract;
+    }
+
+    private static Failure unreadable(Module program, Exception cause) {
+        return new Failure(
+                "cannot read " + program.classes() + ", so delete it: " + cause.getMessage(),
+                cause);
+    }
+
+    private List<Path> classesOf(Module program) {
+        return repository.needs(program).stream().map(Module::classes).toList();
     }
 
     /** The folders with the classes of a program, and of the modules that it needs. */
@@ -94,8 +120,7 @@ public final class BuiltSystem {
         var home = homeOf(program);
         return repository.whole().programsBelow(folder.root()).stream()
                 .filter(it -> it.folder().equals(home))
-                .flatMap(it -> repository.needs(it).stream())
-                .map(Module::classes)
+                .flatMap(it -> classesOf(it).stream())
                 .toList();
     }
 

@@ -6,10 +6,10 @@ import io.doudou.contract.Contract;
 import io.doudou.contract.MovedRoute;
 import io.doudou.contract.NameComparison;
 import io.doudou.contract.StoredName;
+import io.doudou.contract.WiringLine;
 import io.doudou.release.CompiledDefaults;
-import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
-import io.doudou.system.NamesInCode;
+import io.doudou.wiring.NamesInCode;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +19,7 @@ import java.nio.file.attribute.FileTime;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -26,8 +27,14 @@ import java.util.stream.Stream;
  * The contract that a module has released, and that of its classes.
  *
  * @param file where the released one is, or would be
+ * @param wiringInCode the lines that its code shows; empty unless it is a program of a system
  */
-public record ModuleContract(Path file, Path classes, Contract released, Contract current) {
+public record ModuleContract(
+        Path file,
+        Path classes,
+        Contract released,
+        Contract current,
+        Optional<List<WiringLine>> wiringInCode) {
 
     /** The file, relative to the folder of a module. */
     public static final String PATH = "src/main/resources/" + Contract.FILE;
@@ -48,7 +55,11 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
     public static ModuleContract of(Path folder, Path classes) {
         try {
             return new ModuleContract(
-                    folder.resolve(PATH), classes, released(folder), Contract.compiled(classes));
+                    folder.resolve(PATH),
+                    classes,
+                    released(folder),
+                    Contract.compiled(classes),
+                    Optional.empty());
         } catch (IOException | IllegalArgumentException broken) {
             throw new Failure(
                     "cannot read " + classes + ", so delete it: " + broken.getMessage(), broken);
@@ -67,20 +78,39 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
         }
     }
 
+    /** The same for a program of a system, whose file also records its wiring. */
+    public ModuleContract withWiring(List<WiringLine> inCode) {
+        boolean isRecorded =
+                !released.wiring().isEmpty() || hasDefaultsOf(StricterRule.SCHEMA_AGREEMENT);
+        return isRecorded
+                ? new ModuleContract(file, classes, released, current, Optional.of(inCode))
+                : this;
+    }
+
     /** Whether its file records anything. */
     public boolean isReleased() {
-        return !released.isEmpty() || !released.names().isEmpty();
+        return !released.isEmpty() || !released.names().isEmpty() || hasRecordedWiring();
+    }
+
+    private boolean hasRecordedWiring() {
+        return released.wiring().stream().anyMatch(it -> !it.isOfUser());
     }
 
     /** Whether the module has, or had, anything to record. */
     public boolean hasContent() {
+        return canBreak() || !wiring().isEmpty();
+    }
+
+    /** Whether it has, or had, more to record than its wiring. */
+    public boolean canBreak() {
         return isReleased() || !current.isEmpty() || !next().names().isEmpty();
     }
 
     /** Whether its file lacks a change. That a later format would say more does not count. */
     public boolean isOutdated() {
         return !released.sections().equals(current.inFormat(released.format()).sections())
-                || (hasNames() && !Set.copyOf(released.names()).equals(Set.copyOf(names())));
+                || (hasNames() && !Set.copyOf(released.names()).equals(Set.copyOf(names())))
+                || (!released.wiring().isEmpty() && !released.wiring().equals(wiring()));
     }
 
     private boolean hasNames() {
@@ -91,7 +121,8 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
     public boolean hasNews() {
         var next = next();
         return !next.sections().equals(released.sections())
-                || !next.names().equals(released.names());
+                || !next.names().equals(released.names())
+                || !next.wiring().equals(released.wiring());
     }
 
     /** The changes of its interfaces and tables, as the compiler judges them. */
@@ -124,7 +155,20 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
                 released.isHttpOnly(),
                 noted(released.accepted(), breaks()),
                 noted(released.ordered(), changes().ordered()),
-                names());
+                names(),
+                wiring());
+    }
+
+    /** The lines of its file that {@link #write} removes, because the code does not show them. */
+    public List<WiringLine> droppedWiring() {
+        var next = wiring();
+        return released.wiring().stream().filter(it -> !next.contains(it)).toList();
+    }
+
+    private List<WiringLine> wiring() {
+        return wiringInCode
+                .map(it -> WiringLine.updated(released.wiring(), it))
+                .orElse(released.wiring());
     }
 
     private static List<String> noted(List<String> earlier, List<Break> more) {
@@ -140,18 +184,8 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
 
     /** Whether its classes were compiled with defaults that have this rule. */
     public boolean hasDefaultsOf(StricterRule rule) {
-        if (!Files.isDirectory(classes.resolve(CompiledDefaults.FOLDER))) {
-            return false;
-        }
-        try (var files = Files.walk(classes.resolve(CompiledDefaults.FOLDER))) {
-            for (var each : files.filter(Files::isRegularFile).toList()) {
-                if (ReleaseNumber.of(Files.readString(each).strip())
-                        .filter(rule::binds)
-                        .isPresent()) {
-                    return true;
-                }
-            }
-            return false;
+        try {
+            return CompiledDefaults.bindIn(classes, rule);
         } catch (IOException broken) {
             throw new Failure("cannot read " + classes + ", so delete it: " + broken, broken);
         }
@@ -175,7 +209,8 @@ public record ModuleContract(Path file, Path classes, Contract released, Contrac
                                 next.isHttpOnly(),
                                 noted(released.accepted(), breaksBeside(moved)),
                                 notes,
-                                next.names())
+                                next.names(),
+                                next.wiring())
                         .text());
     }
 

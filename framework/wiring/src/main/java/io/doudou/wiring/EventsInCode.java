@@ -1,11 +1,12 @@
-package io.doudou.system;
+package io.doudou.wiring;
 
 import io.doudou.contract.Attribute;
 import io.doudou.contract.Block;
 import io.doudou.contract.Section;
-import io.doudou.system.CallsInCode.Call;
-import io.doudou.system.CallsInCode.Value;
-import io.doudou.system.SystemProgram.Trait;
+import io.doudou.contract.WiringLine;
+import io.doudou.contract.WiringLine.Kind;
+import io.doudou.wiring.CallsInCode.Call;
+import io.doudou.wiring.CallsInCode.Value;
 
 import java.util.HashSet;
 import java.util.List;
@@ -21,29 +22,28 @@ final class EventsInCode {
     private static final String COMPUTED = "${}";
 
     private final Map<String, Section> sections;
-    private final Set<Trait> traits;
-    private final Set<String> published = new HashSet<>();
-    private final Set<String> received = new HashSet<>();
-    private final Set<QueueOfTopic> queues = new HashSet<>();
+    private final Set<WiringLine> lines = new HashSet<>();
 
     /**
      * @param sections by the names of their types
-     * @param traits gets those that concern events
      */
-    EventsInCode(Map<String, Section> sections, Set<Trait> traits) {
+    EventsInCode(Map<String, Section> sections) {
         this.sections = sections;
-        this.traits = traits;
     }
 
-    SystemProgram.Events events() {
-        return new SystemProgram.Events(
-                Set.copyOf(published), Set.copyOf(received), Set.copyOf(queues));
+    /** A topic that has a queue needs no line without one. */
+    Set<WiringLine> lines() {
+        var all = new HashSet<>(lines);
+        lines.stream()
+                .filter(it -> it.names().size() > 1)
+                .forEach(it -> all.remove(Kind.RECEIVES.of(it.name())));
+        return all;
     }
 
     /** Notes a call, and returns the topics of its result. */
     Value read(Call call) {
         if (call.namesQueue()) {
-            addQueues(call.operand(0).topics(), call.operands().getLast());
+            addQueues(call.operand(0).names(), call.operands().getLast());
         }
         if (call.owner().endsWith("Topics")) {
             return readGenerated(call);
@@ -98,11 +98,11 @@ final class EventsInCode {
 
     private Value readListeners(Call call) {
         var topics = new HashSet<String>();
-        call.operands().forEach(it -> topics.addAll(it.topics()));
+        call.operands().forEach(it -> topics.addAll(it.names()));
         if (call.name().equals("on") || call.name().equals("json")) {
-            topics.addAll(receive(List.of(topic(call.operand(1)))).topics());
+            topics.addAll(receive(List.of(topic(call.operand(1)))).names());
         } else if (call.name().equals("and")
-                && call.operands().stream().anyMatch(it -> it.topics().isEmpty())) {
+                && call.operands().stream().anyMatch(it -> it.names().isEmpty())) {
             topics.add(COMPUTED);
         }
         return new Value("", topics);
@@ -113,32 +113,26 @@ final class EventsInCode {
                 || !name.isText()
                 || isComputed(name.text())
                 || topics.stream().anyMatch(EventsInCode::isComputed)) {
-            traits.add(Trait.UNKNOWN_QUEUES);
+            lines.add(Kind.RECEIVES.of(WiringLine.ANY));
         }
         if (name.isText() && !isComputed(name.text())) {
             topics.stream()
                     .filter(it -> !isComputed(it))
-                    .forEach(it -> queues.add(new QueueOfTopic(it, name.text())));
+                    .forEach(it -> lines.add(Kind.RECEIVES.of(it, name.text())));
         }
     }
 
     private Value receive(List<String> topics) {
-        add(topics, received, Trait.UNKNOWN_QUEUES);
+        add(Kind.RECEIVES, topics);
         return new Value("", Set.copyOf(topics));
     }
 
     private void publish(List<String> topics) {
-        add(topics, published, Trait.UNKNOWN_TOPICS);
+        add(Kind.PUBLISHES, topics);
     }
 
-    private void add(List<String> topics, Set<String> known, Trait otherwise) {
-        for (var topic : topics) {
-            if (isComputed(topic)) {
-                traits.add(otherwise);
-            } else {
-                known.add(topic);
-            }
-        }
+    private void add(Kind kind, List<String> topics) {
+        topics.forEach(it -> lines.add(kind.of(isComputed(it) ? WiringLine.ANY : it)));
     }
 
     private static String topic(Value name) {

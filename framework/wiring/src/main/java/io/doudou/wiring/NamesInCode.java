@@ -1,8 +1,8 @@
-package io.doudou.system;
+package io.doudou.wiring;
 
 import io.doudou.contract.StoredName;
-import io.doudou.system.CallsInCode.Call;
-import io.doudou.system.CallsInCode.Value;
+import io.doudou.wiring.CallsInCode.Call;
+import io.doudou.wiring.CallsInCode.Value;
 
 import java.io.IOException;
 import java.nio.file.Path;

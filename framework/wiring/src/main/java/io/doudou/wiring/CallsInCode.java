@@ -1,4 +1,4 @@
-package io.doudou.system;
+package io.doudou.wiring;
 
 import io.doudou.api.Generated;
 
@@ -50,9 +50,9 @@ final class CallsInCode {
      * What is known of a value.
      *
      * @param text a string constant, or the name of a job; empty for any other value
-     * @param topics those of some listeners
+     * @param names the topics of some listeners, or the interface of some routes
      */
-    record Value(String text, Set<String> topics) {
+    record Value(String text, Set<String> names) {
         static final Value UNKNOWN = new Value("", Set.of());
 
         boolean isText() {

@@ -1,0 +1,24 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+    xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+    xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+
+  <parent>
+    <groupId>io.doudou</groupId>
+    <artifactId>doudou-reactor</artifactId>
+    <version>0.6.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>doudou-wiring</artifactId>
+  <name>Doudou wiring</name>
+  <description>Reads how a program is wired, for tests and the command line.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-core</artifactId>
+    </dependency>
+  </dependencies>
+</project>
