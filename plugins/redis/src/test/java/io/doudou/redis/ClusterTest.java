@@ -10,6 +10,7 @@ import io.doudou.broker.Message;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.data.Database;
 import io.doudou.data.outbox.Outbox;
+import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.redis.option.RedisOptions;
 import io.doudou.testkit.Messaging;
@@ -124,6 +125,20 @@ class ClusterTest {
                     .hasMessageContaining("check GDD_REDIS_CLUSTER");
             assertThatThrownBy(() -> open(cluster.settings().with(RedisOptions.DATABASE, 2)))
                     .hasMessageContaining("only the database 0");
+
+            cluster.nodes()
+                    .forEach(
+                            it ->
+                                    it.executeHere(
+                                            "CONFIG",
+                                            "SET",
+                                            "cluster-preferred-endpoint-type",
+                                            "unknown-endpoint"));
+            try (var nameless = open(cluster.settings())) {
+                assertThatThrownBy(() -> nameless.publish("orders", Message.of("1")))
+                        .isInstanceOf(Unreachable.class)
+                        .hasMessageContaining("cluster-preferred-endpoint-type");
+            }
         }
     }
 }

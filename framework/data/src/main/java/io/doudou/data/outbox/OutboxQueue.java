@@ -12,6 +12,7 @@ import io.doudou.broker.SubscriptionStatus;
 import io.doudou.fault.Unknown;
 import io.doudou.fault.Unreachable;
 import io.doudou.option.Durations;
+import io.doudou.system.SystemOptions;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
 
@@ -33,6 +34,7 @@ final class OutboxQueue implements StoredQueue {
     private static final Duration ABSENCE_MAX = Duration.ofSeconds(10);
 
     private final QueueName name;
+    private final boolean isDeclared;
     private final OutboxSql sql;
     private final QueueTable queues;
     private final DeliveryTable table;
@@ -50,14 +52,20 @@ final class OutboxQueue implements StoredQueue {
 
     private record Trouble(Instant since, String reason) {}
 
+    /**
+     * @param isDeclared whether the settings name it, so that it would come back if it were
+     *     forgotten
+     */
     OutboxQueue(
             QueueName name,
+            boolean isDeclared,
             OutboxSql sql,
             DirectDelivery direct,
             BiConsumer<String, Message> outbox,
             Workers workers,
             Ticker ticker) {
         this.name = name;
+        this.isDeclared = isDeclared;
         this.sql = sql;
         this.ticker = ticker;
         this.queues = new QueueTable(sql);
@@ -202,6 +210,12 @@ final class OutboxQueue implements StoredQueue {
             throw new IllegalStateException(
                     "another process serves %s; stop it, wait %s, and then forget the queue"
                             .formatted(name, Durations.format(Heartbeat.TTL)));
+        }
+        if (isDeclared) {
+            throw new IllegalStateException(
+                    "%s would fill again, because %s names it; remove the subscription, or write 'never receives %s %s' into its program's contract, then deploy this publisher, and forget the queue"
+                            .formatted(
+                                    name, SystemOptions.QUEUES.key(), name.topic(), name.name()));
         }
         int deleted = delete(DeliveryTable.DEAD, Long.MAX_VALUE);
         LOG.log(

@@ -50,6 +50,7 @@ final class OutboxQueues implements AutoCloseable {
     private final Retention retention;
     private final Workers workers;
     private final Ticker ticker;
+    private final List<QueueName> declared;
     private final FanOut fanOut;
     private final Loop watch;
     private final Map<QueueName, OutboxQueue> open = new ConcurrentHashMap<>();
@@ -84,6 +85,7 @@ final class OutboxQueues implements AutoCloseable {
         this.retention = retention;
         this.workers = workers;
         this.ticker = ticker;
+        this.declared = declared;
         this.fanOut = new FanOut(sql, direct, declared, this::added, guard, ticker);
         this.watch = new Loop(workers, "outbox-queues", sql.database(), this::watch);
     }
@@ -128,7 +130,16 @@ final class OutboxQueues implements AutoCloseable {
     private synchronized OutboxQueue queue(QueueName name) {
         var queue =
                 open.computeIfAbsent(
-                        name, _ -> new OutboxQueue(name, sql, direct, outbox, workers, ticker));
+                        name,
+                        _ ->
+                                new OutboxQueue(
+                                        name,
+                                        declared.contains(name),
+                                        sql,
+                                        direct,
+                                        outbox,
+                                        workers,
+                                        ticker));
         if (!isClosed) {
             queue.worker().start();
         }

@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Delivery;
+import io.doudou.broker.LentSettings;
 import io.doudou.broker.Message;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Unreachable;
+import io.doudou.option.Settings;
+import io.doudou.system.SystemOptions;
 import io.doudou.testkit.Messaging;
 
 import org.junit.jupiter.api.AutoClose;
@@ -133,6 +136,28 @@ abstract class StoredQueuesContract {
         eventually(() -> billed.size() == 3 && program.count("doudou_outbox_delivery") == 0);
         assertThat(billed).containsExactly("a1", "a2", "a3");
         assertThat(program.queues("gone")).isEmpty();
+    }
+
+    @Test
+    void aQueueThatTheSystemDeclaresIsNotForgottenOnlyToFillAgain() {
+        program.close();
+        try (var lent =
+                new LentSettings(Settings.none().with(SystemOptions.QUEUES, "orders=mail"))) {
+            program = new OutboxRig(url, lent::lendTo);
+            program.publish("a1");
+            eventually(() -> program.queue("mail").backlog() == 1);
+            program.clock.skip(Duration.ofMinutes(1));
+
+            assertThatIllegalStateException()
+                    .isThrownBy(program.queue("mail")::forget)
+                    .withMessageContaining("never receives orders mail");
+        }
+        program.close();
+
+        program = new OutboxRig(url);
+        program.clock.skip(Duration.ofMinutes(2));
+        program.queue("mail").forget();
+        assertThat(program.queues("mail")).isEmpty();
     }
 
     @Test

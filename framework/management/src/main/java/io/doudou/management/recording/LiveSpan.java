@@ -71,6 +71,12 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
     private long durationNanos;
     private boolean isEnded;
     private boolean isFailed;
+
+    /**
+     * Whether a service calls as itself, for which a 401 is a fault of the system, not of a user.
+     */
+    boolean isOfProgram;
+
     private boolean isThrownAfterResponse;
     private boolean hasChildren;
     private String faultCode = "";
@@ -215,6 +221,7 @@ final class LiveSpan implements Tracing.Span, SpanRecorder.Span, RecordedStep {
         } else if (thrown != null) {
             describe(thrown);
         }
+        isFailed |= isOfProgram && status == 401;
         thrown = null;
         exported = null;
         request = null;

@@ -2,6 +2,7 @@ package io.doudou.management.recording;
 
 import io.doudou.broker.Receiver;
 import io.doudou.call.CallScope;
+import io.doudou.call.Caller;
 import io.doudou.call.DatabaseSpans;
 import io.doudou.call.RecordedStep;
 import io.doudou.call.SpanRecorder;
@@ -16,6 +17,7 @@ import io.doudou.management.recording.Span.Kind;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
+import io.doudou.system.ServiceIdentities;
 import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
@@ -215,6 +217,8 @@ public final class Recorder implements NodeRecorder {
         }
         var exported = export(work);
         var span = span(site, scope, parent, header, exported);
+        span.isOfProgram =
+                FieldList.of(work.request().headers()).get(ServiceIdentities.HEADER) != null;
         if (parent == null) {
             span.request = RequestEnd.of(work.request());
             span.needsScope = exported != null || !span.adopt(scope);
@@ -238,6 +242,7 @@ public final class Recorder implements NodeRecorder {
         span.needsScope = exported != null;
         span.node = attempt.node().address();
         span.attempt = attempt.number();
+        span.isOfProgram = scope.caller().equals(Caller.PROGRAM);
         attempt.header(RecordedStep.HEADER, span.header(store.takeKeepRequests(span.node)));
         return span;
     }

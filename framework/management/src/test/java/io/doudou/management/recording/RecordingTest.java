@@ -11,6 +11,7 @@ import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
 import io.doudou.broker.PublisherAware;
 import io.doudou.call.CallScope;
+import io.doudou.call.Caller;
 import io.doudou.call.DatabaseSpans;
 import io.doudou.call.RecordedStep;
 import io.doudou.call.SpanRecorder;
@@ -32,6 +33,7 @@ import io.doudou.management.recording.Span.Kind;
 import io.doudou.management.recording.TraceQuery.View;
 import io.doudou.option.Settings;
 import io.doudou.stream.Source;
+import io.doudou.system.ServiceIdentities;
 import io.doudou.testkit.ManualTicker;
 import io.doudou.time.Ticker;
 
@@ -66,6 +68,36 @@ class RecordingTest {
     void close() {
         http.close();
         applications.forEach(Application::close);
+    }
+
+    @Test
+    void a401IsAnErrorForAServiceButNotForAUser() throws Exception {
+        var stock = application().serve(service("stock", _ -> Response.of(401)));
+        var ofStock = RecordingProbe.start(stock);
+        var shop = application("STOCK", stock.address());
+        var client = shop.client("stock");
+        Handler asItself =
+                _ -> {
+                    Caller.PROGRAM.run(() -> call(client, "stock"));
+                    return Response.noContent();
+                };
+        var ofShop = RecordingProbe.start(shop.serve(service("shop", asItself)));
+
+        get(shop, "/shop/1", "X-Request-ID", "own");
+        get(stock, "/stock/1", "X-Request-ID", "user");
+        var signed =
+                HttpRequest.newBuilder(URI.create(stock.address() + "/stock/1"))
+                        .headers("X-Request-ID", "signed", ServiceIdentities.HEADER, "withdrawn");
+        http.send(signed.build(), BodyHandlers.discarding());
+
+        eventually(
+                () ->
+                        !ofStock.trace("signed").isEmpty()
+                                && !ofStock.trace("user").isEmpty()
+                                && ofShop.trace("own").size() == 2);
+        assertThat(ofShop.trace("own")).extracting(Span::failed).containsExactly(false, true);
+        assertThat(ofStock.trace("user")).extracting(Span::failed).containsExactly(false);
+        assertThat(ofStock.trace("signed")).extracting(Span::failed).containsExactly(true);
     }
 
     @Test

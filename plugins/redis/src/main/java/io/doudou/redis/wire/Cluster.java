@@ -173,7 +173,7 @@ final class Cluster implements AutoCloseable {
             return known;
         }
         // Our own connection says best what is wrong with the address, the login or the server.
-        seed.execute(Command.of("CLUSTER", "SLOTS"));
+        requireHosts(seed.execute(Command.of("CLUSTER", "SLOTS")));
         try {
             var found = Slots.discover(server);
             var earlier = slots.compareAndExchange(null, found);
@@ -186,6 +186,15 @@ final class Cluster implements AutoCloseable {
                     "the Redis Cluster at %s is not ready (%s); see redis-cli --cluster check"
                             .formatted(server.name(), failure.getMessage()),
                     failure);
+        }
+    }
+
+    /** Each range has its first and last slot, and then its primary, which begins with the host. */
+    private void requireHosts(Reply ranges) {
+        if (ranges.list().stream().anyMatch(it -> it.list().get(2).list().getFirst().isNil())) {
+            throw new Unreachable(
+                    "the Redis Cluster at %s does not name its nodes; set its cluster-preferred-endpoint-type to ip or hostname"
+                            .formatted(server.name()));
         }
     }
 

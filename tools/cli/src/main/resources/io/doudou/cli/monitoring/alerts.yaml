@@ -17,6 +17,14 @@ groups:
         expr: |
           sum by (namespace, application, canary) (doudou:requests:increase{status=~"5.."})
             / sum by (namespace, application, canary) (doudou:requests:increase > 0)
+      - record: doudou:queue:backlog
+        expr: max by (namespace, topic, queue) (doudou_queue_backlog)
+      # A Kubernetes Service outlasts its pods, and svc shutdown deletes it.
+      - record: doudou:deployed
+        expr: |
+          group by (namespace, application) (
+            up{job="doudou-services"} or label_replace(kube_service_info, "application", "$1", "service", "(.+)")
+          )
 
       - alert: DoudouRequestsFail
         expr: sum by (namespace, application, method, uri) (doudou:requests:increase{status=~"5.."}) > 0
@@ -25,6 +33,16 @@ groups:
         annotations:
           summary: "{{ $labels.method }} {{ $labels.uri }} of {{ $labels.application }} responds with 5xx."
           runbook: docs/operate/symptoms.md#doudourequestsfail
+      - alert: DoudouRequestsHang
+        expr: |
+          sum by (namespace, application, method, uri) (doudou:requests:increase{status="499"})
+            / sum by (namespace, application, method, uri) (doudou:requests:increase > 0) > 0.25
+        for: 6m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $value | humanizePercentage }} of the callers of {{ $labels.method }} {{ $labels.uri }} at {{ $labels.application }} give up."
+          runbook: docs/operate/symptoms.md#doudourequestshang
       - alert: DoudouCanaryFails
         expr: |
           doudou:errors:share{canary="true"} > 0.01
@@ -35,8 +53,9 @@ groups:
         annotations:
           summary: "The canary of {{ $labels.application }} fails {{ $value | humanizePercentage }} of its requests."
           runbook: docs/operate/symptoms.md#doudoucanaryfails
+      # With one scrape in a minute, only irate has a result.
       - alert: DoudouOverloaded
-        expr: rate(doudou_http_shed_total[1m]) > 0
+        expr: (rate(doudou_http_shed_total[1m]) or irate(doudou_http_shed_total[3m])) > 0
         for: 3m
         labels:
           severity: warning
@@ -46,7 +65,10 @@ groups:
       - alert: DoudouDatabaseSlow
         expr: |
           avg_over_time(hikaricp_connections_pending[1m]) >= 1
-            or rate(hikaricp_connections_usage_seconds_sum[1m]) / rate(hikaricp_connections_usage_seconds_count[1m]) > 1
+            or (
+              rate(hikaricp_connections_usage_seconds_sum[1m]) / rate(hikaricp_connections_usage_seconds_count[1m])
+                or irate(hikaricp_connections_usage_seconds_sum[3m]) / irate(hikaricp_connections_usage_seconds_count[3m])
+            ) > 1
         for: 3m
         labels:
           severity: warning
@@ -69,6 +91,31 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} of {{ $labels.job }} does not respond."
           runbook: docs/operate/symptoms.md#doudounodedown
+      # A node that never gets old, or one that ends again and again without a new version.
+      - alert: DoudouCrashLoop
+        expr: |
+          (
+            max_over_time(process_uptime_seconds[10m]) < 4 * 60 and on (job, instance) up offset 10m
+              or resets(process_uptime_seconds[30m]) >= 3
+          )
+            and on (job, instance) count by (job, instance) (last_over_time(doudou_node_info[30m])) == 1
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.instance }} of {{ $labels.job }} starts again and again."
+          runbook: docs/operate/symptoms.md#doudoucrashloop
+      - alert: DoudouServiceGone
+        expr: |
+          doudou:deployed
+            and on (namespace, application) last_over_time(doudou_node_info[1d])
+            unless on (namespace, application) doudou_node_info
+        for: 5m
+        labels:
+          severity: critical
+        annotations:
+          summary: "{{ $labels.application }} is deployed, but none of its nodes responds."
+          runbook: docs/operate/symptoms.md#doudouservicegone
 
       - alert: DoudouQueueStuck
         expr: |
@@ -82,6 +129,16 @@ groups:
         annotations:
           summary: "{{ $value }} events of {{ $labels.topic }} wait in the queue {{ $labels.queue }}, which does not get shorter."
           runbook: docs/operate/symptoms.md#doudouqueuestuck
+      - alert: DoudouQueueSlow
+        expr: |
+          min_over_time(doudou:queue:backlog[5m]) > 10 + min_over_time(doudou:queue:backlog[5m] offset 5m)
+            and resets(doudou:queue:backlog[5m]) > 0
+        for: 7m
+        labels:
+          severity: warning
+        annotations:
+          summary: "The queue {{ $labels.queue }} gets events of {{ $labels.topic }} faster than it handles them."
+          runbook: docs/operate/symptoms.md#doudouqueueslow
       - alert: DoudouOutboxStuck
         expr: max by (namespace, job) (doudou_outbox_oldest_seconds) > 15 * 60
         labels:
