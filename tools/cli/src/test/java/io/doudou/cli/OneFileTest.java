@@ -28,7 +28,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The directives of a single-file program, and the errors for its missing parts. */
 class OneFileTest {
@@ -60,6 +62,16 @@ class OneFileTest {
         try (var javac = new Javac()) {
             return CompiledFile.of(file(text), ProjectTests.LIBRARIES, javac);
         }
+    }
+
+    @Test
+    void eachMavenRepositoryHasItsOwnListOfLibraries() {
+        var caches =
+                Stream.of("one", "two", "one")
+                        .map(it -> Map.of("MAVEN_OPTS", "-Dmaven.repo.local=" + folder.resolve(it)))
+                        .map(it -> FileLibraries.of(it, "1").cache());
+
+        assertThat(caches.distinct()).hasSize(2);
     }
 
     @Test

@@ -2,9 +2,11 @@ package io.doudou.cli.scaffold;
 
 import io.doudou.cli.project.Coordinates;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Installation;
 import io.doudou.cli.project.JavaFile;
 import io.doudou.cli.project.Libraries;
+import io.doudou.cli.project.LocalRepository;
 import io.doudou.cli.project.Maven;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.shell.Shell;
@@ -35,7 +37,18 @@ public record FileLibraries(Path cache, String doudouVersion) {
         var chosen = environment.getOrDefault("XDG_CACHE_HOME", "");
         var home = Path.of(System.getProperty("user.home"));
         var cache = chosen.isEmpty() ? home.resolve(".cache") : Path.of(chosen);
-        return new FileLibraries(cache.resolve("doudou").resolve("libraries"), doudouVersion);
+        var all = cache.resolve("doudou").resolve("libraries");
+        return new FileLibraries(all.resolve(repositoryKey(environment, home)), doudouVersion);
+    }
+
+    /** The same POM has other jars in another Maven repository. */
+    private static String repositoryKey(Map<String, String> environment, Path home) {
+        try {
+            var repository = LocalRepository.of(environment, home).folder().toAbsolutePath();
+            return hash(repository.toString().getBytes(StandardCharsets.UTF_8));
+        } catch (Failure onlyMavenKnows) {
+            return hash(FileTree.read(home.resolve(".m2/settings.xml")));
+        }
     }
 
     /**
