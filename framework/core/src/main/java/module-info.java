@@ -112,6 +112,7 @@ module io.doudou.core {
             io.doudou.kubernetes,
             io.doudou.management,
             io.doudou.nats,
+            io.doudou.redis,
             io.doudou.security,
             io.doudou.wiring;
     exports io.doudou.selector;
@@ -164,6 +165,7 @@ module io.doudou.core {
             io.doudou.protobuf,
             io.doudou.pubsub,
             io.doudou.rabbitmq,
+            io.doudou.redis,
             io.doudou.security;
     exports io.doudou.wellknown;
 

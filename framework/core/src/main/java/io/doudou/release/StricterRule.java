@@ -221,6 +221,13 @@ public enum StricterRule {
             "in tests: a temporary database of the project's kind replaces that of development, a"
                 + " missing server is a failure, and a TestSystem's calls have retries and circuit"
                 + " breakers"),
+    THIRD_PARTIES(
+            "0.6.0",
+            "no error, but other responses: a third party's refusal is a 502 for your caller, and a"
+                    + " gateway sends a third party no cookies and no Authorization"),
+    REPLICATED_EVENTS(
+            "0.6.0",
+            "no error, but a wait: an outbox keeps an event until a replica of Redis has it"),
     HANDLERS_RUN_TO_END(
             "0.6.0",
             "no error, but longer work: a caller that leaves no longer interrupts a method that may"

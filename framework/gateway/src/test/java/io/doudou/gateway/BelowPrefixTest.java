@@ -99,6 +99,27 @@ class BelowPrefixTest {
         assertThat(receivedHead()).contains(rest).doesNotContain(KEY);
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.6.0, none, false", "0.6.0, *, true", "0.5.0, none, true"})
+    void withoutALoginAThirdPartyGetsCookiesAndTokensOnlyIfItIsListed(
+            String defaults, String listed, boolean isSent) throws Exception {
+        var address = node(RawNode.ok("1"));
+        var settings = Map.of("GDD_DEFAULTS", defaults, "GDD_LOGIN_FORWARD", listed);
+        try (var log = new LogLines("io.doudou.gateway.login")) {
+            client(gateway("/a=" + address, settings))
+                    .get(
+                            "/a/x",
+                            "Cookie: doudou-token=one; cart=two",
+                            "Authorization: Bearer three");
+
+            var head = receivedHead();
+            assertThat(List.of("=one", "=two", " three"))
+                    .allMatch(it -> head.contains(it) == isSent);
+            assertThat(log.with(address.replace("http://", "") + " "))
+                    .hasSize(listed.equals("*") ? 0 : 1);
+        }
+    }
+
     @Test
     void aThirdPartyGetsNoTokenAmongSubprotocols() throws Exception {
         var response =

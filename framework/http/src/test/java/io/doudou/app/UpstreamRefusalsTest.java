@@ -6,15 +6,19 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Problem;
 import io.doudou.http.Call;
+import io.doudou.http.Expected;
 import io.doudou.http.Passing;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
+import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -57,6 +61,46 @@ class UpstreamRefusalsTest {
         try (var app = basket(Map.of("GDD_DEFAULTS", "0.3.0"))) {
             assertThat(faultOf(app, "basket", "ViaInvalid")).isEqualTo(INVALID);
         }
+    }
+
+    @Test
+    void aThirdPartysRefusalIsA502WithItsTextOnlyInTheLog() {
+        try (var log = new LogLines("io.doudou.http.dispatch");
+                var app = ofThirdParty(Map.of())) {
+            assertThat(faultOf(app, "basket", "ViaRemote")).isEqualTo(REFUSED);
+            assertThat(log.with("to /ViaRemote failed"))
+                    .anyMatch(it -> it.contains(UNKNOWN.detail()));
+            assertThat(remoteFault(app)).isEqualTo(UNKNOWN);
+            assertThat(faultOf(app, "basket", "ViaCopy")).isEqualTo(UNKNOWN.withStatus(410));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "GDD_DEFAULTS, 0.5.0",
+        "GDD_CLIENT_METADATA_FORWARD, catalog",
+        "GDD_LOGIN_FORWARD, catalog"
+    })
+    void earlierDefaultsAndAListedServicePassItOn(String setting, String value) {
+        try (var app = ofThirdParty(Map.of(setting, value))) {
+            assertThat(faultOf(app, "basket", "ViaRemote")).isEqualTo(UNKNOWN);
+        }
+    }
+
+    private Application ofThirdParty(Map<String, String> more) {
+        var settings = new HashMap<>(more);
+        settings.put("CATALOG", catalog.address());
+        var app = Local.application(settings);
+        return app.serve(
+                        Routes.of("basket", UpstreamRefusalsTest.class)
+                                .route(throwing("ViaRemote", () -> remoteFault(app)))
+                                .route(throwing("ViaCopy", () -> remoteFault(app).withStatus(410))))
+                .start();
+    }
+
+    private static Fault remoteFault(Application app) {
+        var call = Call.of("Unknown", "GET", "/Unknown").remote(Expected.ANY);
+        return catchThrowableOfType(Fault.class, () -> app.client("catalog").none(call));
     }
 
     private static Application basket(Map<String, String> settings) {

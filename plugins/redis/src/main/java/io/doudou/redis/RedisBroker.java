@@ -25,6 +25,7 @@ import io.doudou.redis.stream.TopicStream;
 import io.doudou.redis.wire.Redis;
 import io.doudou.redis.wire.Refusal;
 import io.doudou.redis.wire.Server;
+import io.doudou.release.StricterRule;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
@@ -80,7 +81,7 @@ public final class RedisBroker implements Broker {
         this.foreignKeys = foreignKeys(settings.get(RedisOptions.STREAMS));
         this.spelling = new ListedNames(RedisOptions.STREAMS, foreignKeys.keySet());
         this.publishing = new Publishing(TopicStream::publish, ticker);
-        this.toGroups = new Publishing(TopicStream::publishToGroups, ticker);
+
         this.keptMax = settings.get(RedisOptions.KEPT);
         this.isRequired = settings.get(RedisOptions.REQUIRED);
         this.mayCreate = settings.get(PluginOptions.BROKER_CREATE);
@@ -88,6 +89,10 @@ public final class RedisBroker implements Broker {
         this.reports = new OperatorReports(incidents);
         this.takeover = settings.get(RedisOptions.TAKEOVER);
         this.workers = new Workers(ticker);
+        var replicated =
+                new ReplicatedWrites(
+                        redis, StricterRule.REPLICATED_EVENTS.binds(settings), ticker, workers);
+        this.toGroups = new Publishing(replicated::publish, ticker);
         this.dispatchContext = new Dispatcher.Context(this::sendCopy, ticker, random);
         this.upkeep = new SubscriptionUpkeep(subscriptions.open(), takeover, ticker, workers);
         this.abandoned = new AbandonedQueues(redis, this::stream, takeover, ticker, workers);

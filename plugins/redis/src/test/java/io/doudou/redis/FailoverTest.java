@@ -8,14 +8,20 @@ import static io.doudou.testkit.Messaging.isPublished;
 import static io.doudou.testkit.Messaging.receivedSet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.SubscriptionOptions;
+import io.doudou.data.Database;
+import io.doudou.data.outbox.Outbox;
 import io.doudou.fault.Unreachable;
+import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.redis.option.RedisOptions;
 import io.doudou.testkit.FreePort;
+import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -24,6 +30,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 import java.time.Duration;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** A replica becomes the primary, by an operator's commands or by a real Sentinel. */
 @Tag("system")
@@ -61,6 +70,70 @@ class FailoverTest {
             broker.publish("orders", Message.of("after"));
             eventually(SOON, () -> got.contains("after"));
         }
+    }
+
+    @Test
+    void anOutboxKeepsTheEventsThatACutOffReplicaLacks() throws Exception {
+        var settings = addresses(first, second).with(RedisOptions.TIMEOUT, Duration.ofSeconds(4));
+        try (var broker = broker(settings, 1);
+                var database = Database.at("jdbc:h2:mem:failover");
+                var outbox = Outbox.of(database, broker)) {
+            broker.subscribe("orders", _ -> {}, BILLING).close();
+            outbox.publish("orders", Message.of("before"));
+            eventually(SOON, () -> length(second) == 1);
+
+            second.signal("STOP");
+            first.execute("CLIENT", "KILL", "TYPE", "replica");
+            IntStream.range(0, 20).forEach(it -> outbox.publish("orders", Message.of("" + it)));
+            eventually(SOON, () -> health(broker).contains("the outbox keeps its events"));
+            first.kill();
+            second.signal("CONT");
+            second.execute("REPLICAOF", "NO", "ONE");
+
+            var got = receivedSet(broker, "orders", BILLING);
+            eventually(SOON, () -> got.size() == 21 && health(broker).isEmpty());
+        }
+    }
+
+    @Test
+    void eventsWaitForAMissingReplicaOnlyForAWhileAndNotWithEarlierDefaults() {
+        var clock = new ManualTicker();
+        var earlier = first.settings().with(Option.text("GDD_DEFAULTS", ""), "0.5.0");
+        try (var broker = new RedisBroker(first.settings(), clock, new Random(1));
+                var old = broker(earlier, 2)) {
+            broker.subscribe("orders", _ -> {}, BILLING).close();
+            broker.publishToQueues("orders", Message.of("1"));
+            old.publishToQueues("orders", Message.of("2"));
+            second.kill();
+            eventually(
+                    SOON,
+                    () ->
+                            first.execute("INFO", "replication")
+                                    .text()
+                                    .contains("connected_slaves:0"));
+            clock.advance(Duration.ofSeconds(2));
+
+            assertThatExceptionOfType(Unreachable.class)
+                    .isThrownBy(() -> broker.publishToQueues("orders", Message.of("held")));
+            old.publishToQueues("orders", Message.of("3"));
+            clock.advance(ReplicatedWrites.PATIENCE);
+            broker.publishToQueues("orders", Message.of("4"));
+
+            assertThat(length(first)).isEqualTo(4);
+            eventually(
+                    SOON,
+                    () -> {
+                        clock.advance(Duration.ofSeconds(5));
+                        return health(broker).contains("a failover would lose events");
+                    });
+        }
+    }
+
+    private static String health(Broker broker) {
+        return broker.workers().stream()
+                .filter(it -> it.name().equals("redis-replica") && it.failingSince().isPresent())
+                .flatMap(it -> it.lastFailure().stream())
+                .collect(Collectors.joining());
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.doudou.http.LoginScheme;
 import io.doudou.http.Surface;
 import io.doudou.http.text.ServiceList;
 import io.doudou.option.Settings;
+import io.doudou.release.StricterRule;
 
 import java.util.List;
 import java.util.Optional;
@@ -34,14 +35,25 @@ public record LoginRelay(Settings settings, List<LoginScheme> logins) {
      * @param hasFixedAddress whether a setting names its address, as for a third party
      */
     public Filter filter(String service, boolean hasFixedAddress) {
-        if (logins.isEmpty()) {
-            return Surface.Mount.NO_FILTER;
-        }
         var listed = ServiceList.of(settings.get(AccessOptions.FORWARD));
         // An address is listed by its host and port, whatever its path is.
         var name = hasFixedAddress ? service.split("/", 2)[0] : service;
         var isTrusted = listed.isUnset() ? !hasFixedAddress : listed.has(name);
-        return new CredentialFilter(isTrusted, keys("header"), keys("query"), keys("cookie"));
+        var credentials =
+                new CredentialFilter(isTrusted, keys("header"), keys("query"), keys("cookie"));
+        if (isTrusted || !hasFixedAddress) {
+            return logins.isEmpty() ? Surface.Mount.NO_FILTER : credentials;
+        }
+        boolean withholds = StricterRule.THIRD_PARTIES.binds(settings);
+        var others = new ThirdPartyFilter(name, withholds);
+        if (logins.isEmpty()) {
+            return withholds ? inTurn(others, credentials) : others;
+        }
+        return inTurn(credentials, others);
+    }
+
+    private static Filter inTurn(Filter first, Filter second) {
+        return (request, next) -> first.filter(request, passed -> second.filter(passed, next));
     }
 
     private Set<String> keys(String part) {

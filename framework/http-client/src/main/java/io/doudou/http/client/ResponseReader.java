@@ -37,6 +37,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.OptionalLong;
+import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -161,20 +162,22 @@ final class ResponseReader {
     /** The stream of values of a successful response. */
     static <T> Source<T> items(
             NodeResponse response, String name, JsonCodec<T> codec, int itemBytesMax) {
-        return items(response, name, codec, itemBytesMax, false);
+        return items(response, name, codec, itemBytesMax, false, fault -> fault);
     }
 
     /**
      * The same for a service that may send lines of JSON under another media type.
      *
      * @param isKnownType whether the response's type is a stream even if its name does not say so
+     * @param origin marks a fault that ends the stream
      */
     static <T> Source<T> items(
             NodeResponse response,
             String name,
             JsonCodec<T> codec,
             int itemBytesMax,
-            boolean isKnownType) {
+            boolean isKnownType,
+            UnaryOperator<Fault> origin) {
         requireContent(response);
         var label = name + " of " + response.node();
         var type = response.header("Content-Type").orElse("nothing");
@@ -201,7 +204,10 @@ final class ResponseReader {
                                 : charged(label, () -> item(value, label, index, codec)),
                 problem ->
                         reported(
-                                isEvents ? eventFault(problem) : ProblemReader.fault(problem),
+                                origin.apply(
+                                        isEvents
+                                                ? eventFault(problem)
+                                                : ProblemReader.fault(problem)),
                                 stream));
     }
 

@@ -43,11 +43,7 @@ final class ThirdPartyMetadata {
      * @param server empty for the usual one
      */
     boolean isWithheld(CallScope scope, String server) {
-        var name = server.isEmpty() ? service : service + "-" + server;
-        if (scope.metadata().isEmpty()
-                || Clients.fixedAddresses(name, settings).isEmpty()
-                || listed.has(name)
-                || AccessOptions.forwardsTo(name, settings)) {
+        if (scope.metadata().isEmpty() || !isThirdParty(server)) {
             return false;
         }
         if (warning.isDue()) {
@@ -59,9 +55,21 @@ final class ThirdPartyMetadata {
                             : "{0} may be a third party, but gets metadata in baggage: list your"
                                   + " own services in {1}, or set it to none, as with the defaults"
                                   + " of 0.3.0",
-                    name,
+                    nameOf(server),
                     ClientOptions.METADATA_FORWARD.key());
         }
         return withholds;
+    }
+
+    /** Whether a {@code @Remote} interface for this server belongs to a third party. */
+    boolean isThirdParty(String server) {
+        var name = nameOf(server);
+        return Clients.fixedAddresses(name, settings).isPresent()
+                && !listed.has(name)
+                && !AccessOptions.forwardsTo(name, settings);
+    }
+
+    private String nameOf(String server) {
+        return server.isEmpty() ? service : service + "-" + server;
     }
 }

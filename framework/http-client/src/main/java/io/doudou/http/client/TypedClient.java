@@ -14,6 +14,7 @@ import io.doudou.http.items.ItemFormat;
 import io.doudou.http.socket.NodeResponse;
 import io.doudou.http.socket.TimeLimit;
 import io.doudou.http.text.RemoteScope;
+import io.doudou.http.text.ThirdPartyMark;
 import io.doudou.http.wire.ScopeHeaders;
 import io.doudou.memory.Decoding;
 import io.doudou.option.Durations;
@@ -318,7 +319,8 @@ public final class TypedClient implements ServiceClient {
                 request.name(),
                 differences.codec(request, codec),
                 itemBytesMax,
-                isKnownType);
+                isKnownType,
+                fault -> markedIfOfThirdParty(call, fault));
     }
 
     private NodeResponse sendRaw(Call call, NodeResponse.Shape shape) {
@@ -343,7 +345,10 @@ public final class TypedClient implements ServiceClient {
             if (request.content() instanceof ItemBody items) {
                 items.close();
             }
-            throw failure;
+            // A fault without an origin is that of one of the program's own call filters.
+            throw failure instanceof Fault fault && !fault.service().isEmpty()
+                    ? markedIfOfThirdParty(call, fault)
+                    : failure;
         }
     }
 
@@ -379,6 +384,14 @@ public final class TypedClient implements ServiceClient {
             fault.initOrigin(metadata.service(), "");
             throw OnceAttempts.unlessRunning(request.name(), fault);
         }
+    }
+
+    private Fault markedIfOfThirdParty(Call call, Fault fault) {
+        if (call.expected().isEmpty() || !metadata.isThirdParty(server)) {
+            return fault;
+        }
+        fault.initOrigin(metadata.service(), "");
+        return ThirdPartyMark.addTo(fault);
     }
 
     /**

@@ -57,7 +57,7 @@ public record FaultResponses(
 
     /** Creates an instance that writes problem documents. */
     public FaultResponses(int cancelledStatus) {
-        this(cancelledStatus, Admission.open(), new UpstreamRefusals(false));
+        this(cancelledStatus, Admission.open(), new UpstreamRefusals(false, false));
     }
 
     /** Like {@link #FaultResponses(int)}, for a server with logins. */

@@ -72,7 +72,8 @@ public record ServerParts(
                                 settings.get(HttpOptions.CANCELLED_STATUS),
                                 around.admission(),
                                 new UpstreamRefusals(
-                                        StricterRule.UPSTREAM_REFUSALS.binds(settings)))
+                                        StricterRule.UPSTREAM_REFUSALS.binds(settings),
+                                        StricterRule.THIRD_PARTIES.binds(settings)))
                         .withErrorForm(around.errors().fallback());
         var threads = new HandlerThreads();
         var budget = budget(settings, ticker);

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.Consumer;
 
 /*
  * How a topic is stored in Redis
@@ -158,7 +159,25 @@ public final class TopicStream {
         return publish(messages, 0);
     }
 
+    /**
+     * The same, followed on its connection by another command.
+     *
+     * @param check gets the reply to that command, if a message was stored
+     */
+    public Stored publishToGroups(List<NewMessage> messages, Command next, Consumer<Reply> check) {
+        var replies = publishScript().runBefore(next, redis, keys(), arguments(messages, 0));
+        var stored = stored(replies.getFirst());
+        if (stored.count() > 0) {
+            check.accept(replies.getLast());
+        }
+        return stored;
+    }
+
     private Stored publish(List<NewMessage> messages, int unsubscribedMax) {
+        return stored(publishScript().run(redis, keys(), arguments(messages, unsubscribedMax)));
+    }
+
+    private List<byte[]> arguments(List<NewMessage> messages, int unsubscribedMax) {
         var arguments = new ArrayList<byte[]>();
         if (!isForeign()) {
             arguments.addAll(
@@ -172,7 +191,11 @@ public final class TopicStream {
             arguments.add(message.header());
             arguments.add(message.body());
         }
-        var reply = publishScript().run(redis, keys(), arguments).list();
+        return arguments;
+    }
+
+    private static Stored stored(Reply result) {
+        var reply = result.list();
         return new Stored((int) reply.get(0).number(), reply.get(1).text(), reply.get(2).text());
     }
 

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,16 +67,27 @@ final class Cluster implements AutoCloseable {
         var replies = renewingOnFailure(() -> node.send(commands));
         long end = ticker.nanos() + server.timeout().toNanos();
         for (int i = 0; i < replies.size(); i++) {
-            replies.set(i, follow(commands.get(i), node, replies.get(i), end));
+            var one = List.of(commands.get(i));
+            replies.set(i, follow(one, node, List.of(replies.get(i)), end).getFirst());
         }
         return replies;
     }
 
-    private Reply follow(Command command, Redis first, Reply firstReply, long endNanos) {
+    /** Sends all commands to the node that takes the first one. */
+    List<Reply> sendTogether(List<Command> commands) {
+        var node = primaryOf(commands.getFirst().key());
+        var replies = renewingOnFailure(() -> node.send(commands));
+        return follow(commands, node, replies, ticker.nanos() + server.timeout().toNanos());
+    }
+
+    /** Sends commands again as long as the first one is redirected. */
+    private List<Reply> follow(
+            List<Command> commands, Redis first, List<Reply> firstReplies, long endNanos) {
         var node = first;
-        var reply = firstReply;
+        var replies = firstReplies;
         for (var pause = Duration.ZERO;
-                reply instanceof Reply.Failure(var text) && ticker.nanos() - endNanos < 0;
+                replies.getFirst() instanceof Reply.Failure(var text)
+                        && ticker.nanos() - endNanos < 0;
                 pause = pause.isZero() ? BACKOFF.first() : BACKOFF.next(pause)) {
             var redirection = REDIRECTION.matcher(text);
             var isRedirected = redirection.matches();
@@ -86,15 +98,20 @@ final class Cluster implements AutoCloseable {
             if (text.startsWith("MOVED")) {
                 renew();
             }
-            var next = isRedirected ? node(redirection.group(2), node) : primaryOf(command.key());
-            var again =
-                    text.startsWith("ASK")
-                            ? List.of(Command.of("ASKING"), command)
-                            : List.of(command);
-            reply = renewingOnFailure(() -> next.send(again)).getLast();
+            var next =
+                    isRedirected
+                            ? node(redirection.group(2), node)
+                            : primaryOf(commands.getFirst().key());
+            var again = new ArrayList<>(commands);
+            if (text.startsWith("ASK")) {
+                again.addFirst(Command.of("ASKING"));
+            }
+            replies =
+                    renewingOnFailure(() -> next.send(again))
+                            .subList(again.size() - commands.size(), again.size());
             node = next;
         }
-        return reply;
+        return replies;
     }
 
     private void sleep(Duration pause) {

@@ -129,6 +129,12 @@ public final class Redis implements AutoCloseable {
         }
     }
 
+    /** Like {@link #send}, but all commands follow the first one to its node. */
+    List<Reply> sendTogether(List<Command> commands) {
+        requireOpen();
+        return cluster == null ? send(commands) : cluster.sendTogether(commands);
+    }
+
     /** A replica has executed no write, so the commands are sent again on a new connection. */
     List<Reply> send(List<Command> commands) {
         requireOpen();

@@ -37,6 +37,18 @@ public final class Script {
         return redis.require("EVAL", known);
     }
 
+    /** Runs the script, and then a command on the same connection. Returns both replies. */
+    public List<Reply> runBefore(
+            Command next, Redis redis, List<String> keys, List<byte[]> arguments) {
+        var replies =
+                redis.sendTogether(List.of(command("EVALSHA", digest, keys, arguments), next));
+        if (replies.getFirst() instanceof Reply.Failure failure
+                && failure.text().startsWith("NOSCRIPT")) {
+            replies = redis.sendTogether(List.of(command("EVAL", text, keys, arguments), next));
+        }
+        return List.of(redis.require("EVAL", replies.getFirst()), replies.getLast());
+    }
+
     private static Command command(
             String name, String script, List<String> keys, List<byte[]> arguments) {
         var command = Command.of(name, script).add(keys.size()).addAll(keys);
