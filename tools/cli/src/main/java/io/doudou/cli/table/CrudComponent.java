@@ -44,7 +44,7 @@ record CrudComponent(Table.Part part, VariableElement field) {
 
     /** How a caller sends the component. */
     enum Input {
-        /** Not in the body: it is a part of the key, or only the database writes it. */
+        /** Not in the body: it is a part of the key, or only the database or the DAO writes it. */
         NONE,
         /** With the type that it has in the table's record. */
         PLAIN,
@@ -131,6 +131,17 @@ record CrudComponent(Table.Part part, VariableElement field) {
                         .find();
     }
 
+    /** Whether the DAO gives it its value: the tenant, or the time or actor of a write. */
+    private boolean isFilled() {
+        return Stream.of(
+                        Trait.TENANT,
+                        Trait.CREATED_AT,
+                        Trait.CHANGED_AT,
+                        Trait.CREATED_BY,
+                        Trait.CHANGED_BY)
+                .anyMatch(this::is);
+    }
+
     /** Whether it is a part of the key that the caller does not choose. */
     boolean isGeneratedKey() {
         return is(Trait.GENERATED) || (is(Trait.KEY) && hasDefault() && type().is(ScalarKind.UUID));
@@ -144,7 +155,7 @@ record CrudComponent(Table.Part part, VariableElement field) {
     }
 
     Input input() {
-        if (is(Trait.KEY) || (is(Trait.NOT_INSERTED) && is(Trait.NOT_UPDATED))) {
+        if (is(Trait.KEY) || isFilled() || (is(Trait.NOT_INSERTED) && is(Trait.NOT_UPDATED))) {
             return Input.NONE;
         }
         if (is(Trait.NULLABLE)) {
@@ -199,6 +210,9 @@ record CrudComponent(Table.Part part, VariableElement field) {
 
     /** The expression for its value in a new row. */
     String added(String input) {
+        if (is(Trait.TENANT)) {
+            return currentTenant();
+        }
         if (is(Trait.KEY)) {
             return is(Trait.GENERATED)
                     ? placeholder()
@@ -208,6 +222,21 @@ record CrudComponent(Table.Part part, VariableElement field) {
             return placeholder();
         }
         return isChecked() ? stored(required(input)) : sentOr(input, placeholder());
+    }
+
+    /** The expression for the current tenant as a value of this column. */
+    String currentTenant() {
+        var id = "%{io.doudou.call.Tenant}.current().id()";
+        var plain =
+                switch (((Type.Scalar) type()).kind()) {
+                    case INT -> "Integer.parseInt(" + id + ")";
+                    case LONG -> "Long.parseLong(" + id + ")";
+                    case UUID -> "%{java.util.UUID}.fromString(" + id + ")";
+                    default -> id;
+                };
+        return type().isWrapped()
+                ? "new %{" + ((DeclaredType) field.asType()).asElement() + "}(" + plain + ")"
+                : plain;
     }
 
     /** The expression for its value in a changed row. */

@@ -102,6 +102,7 @@ record CrudRecords(List<CrudComponent> components, NewSource source, Types types
     private List<String> annotations(CrudComponent component, Predicate<AnnotationMirror> chosen) {
         return component.field().getAnnotationMirrors().stream()
                 .filter(each -> !name(each).startsWith("jakarta.persistence."))
+                .filter(each -> !name(each).startsWith("io.doudou.data."))
                 .filter(
                         each ->
                                 !CrudComponent.isNamed(each, "Nullable")

@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -104,7 +105,7 @@ public final class CrudText {
 
     /** Whether the key has types that fit into a path. */
     public boolean hasSimpleKey() {
-        return !key().isEmpty()
+        return key().stream().anyMatch(each -> !each.is(Trait.TENANT))
                 && key().stream()
                         .allMatch(
                                 each ->
@@ -369,10 +370,16 @@ public final class CrudText {
     /** The test, which creates these tables. */
     public String test(TestTables tables) {
         var words = words();
+        words.put(
+                "how",
+                those(each -> each.is(Trait.TENANT)).findAny().isPresent()
+                        ? "for one tenant"
+                        : "as others do");
         words.put("tables", tables.classes(packageName));
+        words.put("check", filled(check(), words));
         var template =
                 """
-                /** Calls the service as others do, with a table in memory. */
+                /** Calls the service %how%, with a table in memory. */
                 class %service%Test {
 
                     @%{org.junit.jupiter.api.Test}
@@ -382,16 +389,38 @@ public final class CrudText {
                         try (var app = %{io.doudou.app.Application}.with(settings)) {
                             var database = app.use(%{io.doudou.data.Database}.at("jdbc:h2:mem:%path%"));
                             %{io.doudou.data.schema.Tables}.update(database, %tables%);
-                            app.serve(%service%Routes.of(new %service%Impl(database)));
-                            var client = %service%Client.of(app.start());
-
-                            assertEquals(0, client.page%Types%(null, null, null, null).total());
+                %check%
                         }
                     }
                 }
                 """;
         return new NewSource(elements, packageName)
                 .file(filled(template, words), "org.junit.jupiter.api.Assertions.assertEquals");
+    }
+
+    /** A request gets its tenant from authentication, which the test lacks. */
+    private String check() {
+        var tenant = those(each -> each.is(Trait.TENANT)).findFirst();
+        var lines =
+                tenant.isEmpty()
+                        ? """
+                        app.serve(%service%Routes.of(new %service%Impl(database)));
+                        var client = %service%Client.of(app.start());
+
+                        assertEquals(0, client.page%Types%(null, null, null, null).total());
+                        """
+                        : """
+                        var service = new %service%Impl(database);
+                        var tenant = %{io.doudou.call.Tenant}.of("ID");
+
+                        assertEquals(0, tenant.call(() -> service.page%Types%(null, null, null, null)).total());
+                        """
+                                .replace(
+                                        "ID",
+                                        tenant.get().type().is(ScalarKind.UUID)
+                                                ? new UUID(0, 1).toString()
+                                                : "1");
+        return lines.indent(12).replaceAll("(?m) +$", "").stripTrailing();
     }
 
     /** The {@code .serve(...)} call for the main class, given the name of its database variable. */
@@ -429,14 +458,21 @@ public final class CrudText {
         return words;
     }
 
-    /** The key is always in the path; a request to add a row has the parts that callers choose. */
+    /**
+     * The key is in the path, without its tenant; a request to add a row has the parts that callers
+     * choose.
+     */
     private Map<String, String> keyWords() {
-        var chosen = key().stream().filter(each -> !each.isGeneratedKey()).toList();
-        var names = key().stream().map(CrudComponent::name).collect(joining(", "));
+        var sent = key().stream().filter(each -> !each.is(Trait.TENANT)).toList();
+        var chosen = sent.stream().filter(each -> !each.isGeneratedKey()).toList();
+        var names =
+                key().stream()
+                        .map(each -> each.is(Trait.TENANT) ? each.currentTenant() : each.name())
+                        .collect(joining(", "));
         return Map.of(
                 "key", key().size() == 1 ? names : "new " + type + "Dao.Key(" + names + ")",
-                "keyPath", path(key()),
-                "keyParameters", key().stream().map(CrudText::parameter).collect(joining(", ")),
+                "keyPath", path(sent),
+                "keyParameters", sent.stream().map(CrudText::parameter).collect(joining(", ")),
                 "addPath", path(chosen),
                 "addParameters",
                         chosen.stream().map(each -> parameter(each) + ", ").collect(joining()));
