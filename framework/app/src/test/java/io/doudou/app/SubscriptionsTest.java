@@ -5,12 +5,16 @@ import static io.doudou.http.Codecs.TEXT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.broker.Broker;
 import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Delivery;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
 import io.doudou.broker.Publisher;
+import io.doudou.broker.Receiver;
+import io.doudou.broker.Subscription;
 import io.doudou.broker.SubscriptionOptions;
+import io.doudou.broker.Terms;
 import io.doudou.call.CallScope;
 import io.doudou.call.Tenant;
 
@@ -19,8 +23,10 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Tests the subscriptions of an application from its start to its stop. */
 class SubscriptionsTest {
@@ -52,6 +58,56 @@ class SubscriptionsTest {
 
             assertThat(List.of(events.take(), events.take(), events.take()))
                     .containsExactly("first", "second", "none");
+        }
+    }
+
+    @Test
+    void aReplayedDeadLetterFromBeforeTenantsHasTheTenantOfTheSetting() throws Exception {
+        var isBroken = new AtomicBoolean(true);
+        var memory = Backbone.inMemory();
+        var broker = new KeptSubscriptions(memory.broker(), new ConcurrentHashMap<>());
+        try (var backbone = new Backbone(memory.registry(), broker, memory.transport());
+                var adopter =
+                        Application.with(
+                                Local.settings(Map.of("GDD_EVENTS_TENANT", "first")), backbone)) {
+            adopter.subscribe(
+                            "bills",
+                            _ -> {
+                                if (isBroken.get()) {
+                                    throw new IllegalStateException("not yet");
+                                }
+                                events.add(Tenant.current().id());
+                            },
+                            SubscriptionOptions.queue("billing").attempts(1))
+                    .subscribe("bills.dead", dead::add, SubscriptionOptions.defaults())
+                    .start();
+            adopter.broker().publish("bills", Message.of("bill"));
+            dead.take();
+            isBroken.set(false);
+
+            var letters = broker.byTopic().get("bills").deadLetters().orElseThrow();
+            assertThat(letters.replay(_ -> true).handled()).isOne();
+            assertThat(events).containsExactly("first");
+        }
+    }
+
+    /** Shows the subscriptions that an application makes, as its management pages do. */
+    @SuppressWarnings("deprecation") // A broker must implement the method with Terms.
+    private record KeptSubscriptions(Broker inner, Map<String, Subscription> byTopic)
+            implements Broker {
+        @Override
+        public void publish(String topic, Message message) {
+            inner.publish(topic, message);
+        }
+
+        @Override
+        public Subscription subscribe(String topic, Receiver receiver, Terms options) {
+            return byTopic.computeIfAbsent(topic, _ -> inner.subscribe(topic, receiver, options));
+        }
+
+        @Override
+        public void close() {
+            inner.close();
         }
     }
 

@@ -24,6 +24,9 @@ public final class Comparison {
                     Attribute.KEY,
                     Attribute.ENCODING);
 
+    /** Begins the encoding of a table with tenants; the name of its column follows. */
+    private static final String TENANT = "tenant:";
+
     private final Contract before;
     private final Contract after;
     private final LocalDate today;
@@ -182,23 +185,41 @@ public final class Comparison {
         }
     }
 
-    /** Files from before 0.6.0 do not say whether a table has tenants. */
+    /**
+     * Files from before 0.6.0 do not say whether a table has tenants. It had none if it lacked the
+     * column, or if the file says so of another table.
+     */
     private void compareTenants(Match match) {
         var old = match.before.get(Attribute.ENCODING);
         var now = match.after.get(Attribute.ENCODING);
-        if (!old.isEmpty()
-                && !old.equals(now)
-                && (old.startsWith("tenant:") || now.startsWith("tenant:"))) {
+        if (old.equals(now) || !(old.startsWith(TENANT) || now.startsWith(TENANT))) {
+            return;
+        }
+        if (!old.isEmpty() || namesScopes(before) || lacksColumn(match.before, now)) {
             add(
                     new Break(
                             match.oldSection.nameOf(match.before),
-                            "changed its @TenantId, so one of the versions shows the rows of other"
+                            (old.isEmpty() ? "got a" : "changed its")
+                                    + " @TenantId, so one of the versions shows the rows of other"
                                     + " tenants",
-                            "Keep it, or stop all nodes of the other version first",
+                            old.isEmpty()
+                                    ? "Admit a second tenant only after all nodes without it have"
+                                            + " stopped"
+                                    : "Keep it, or stop all nodes of the other version first",
                             Direction.BOTH,
                             match.uses(),
                             match.location("")));
         }
+    }
+
+    private static boolean namesScopes(Contract contract) {
+        return contract.sections().stream()
+                .flatMap(it -> it.blocks().stream())
+                .anyMatch(it -> it.kind() == Block.Kind.ROW && it.has(Attribute.ENCODING));
+    }
+
+    private static boolean lacksColumn(Block row, String scope) {
+        return row.present().values().stream().noneMatch(it -> scope.equals(TENANT + it.name()));
     }
 
     private void compare(Match match, Attribute attribute) {

@@ -83,7 +83,10 @@ public abstract class Dao<R, K> {
         if (sql.tenant() != null) {
             statements.connections().tenants().add(table);
             statements.tablesWithTenants().putIfAbsent(table, this::table);
+        } else {
+            statements.connections().tenants().addWithoutTenants(this);
         }
+        statements.connections().tenants().requireDeclarations();
         database.tables().add(table, List.of(columns));
         if (!(this instanceof NodeDao)) {
             statements.samples().putIfAbsent(table, this::queryNothing);

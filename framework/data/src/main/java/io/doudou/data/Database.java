@@ -337,6 +337,9 @@ public final class Database implements Resource {
      * Runs work whose SQL limits itself to the tenant. Elsewhere, plain SQL and other libraries are
      * refused on a table with a {@link TenantId} that no row security guards. DAOs, generated
      * tables and row security still see only the current tenant.
+     *
+     * <p>The work may also write to the children of a record with a {@code @Version} through jOOQ,
+     * and must then raise that version itself.
      */
     public <T extends @Nullable Object, X extends Throwable> T unchecked(Work<T, X> work) throws X {
         return connections.tenants().<T, X>unchecked(work::call);

@@ -9,6 +9,9 @@ import org.jooq.DSLContext;
 
 import java.lang.System.Logger.Level;
 import java.sql.SQLException;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.function.Supplier;
 
 /**
@@ -26,10 +29,16 @@ record DatabaseInspection(Statements statements, TablesOfDaos tables, Supplier<D
         }
         try {
             connections.tenants().requireRowSecurity(statements::direct);
+            var columns = new HashSet<String>();
             for (var table : statements.tablesWithTenants().values()) {
+                var tenant = Objects.requireNonNull(table.get().tenant());
+                columns.add(tenant.column().name().toLowerCase(Locale.ROOT));
                 statements
                         .direct(new StoredTenantKeys(table.get(), statements.dialect())::warnings)
                         .forEach(statements.warnings()::warn);
+            }
+            if (!columns.isEmpty()) {
+                connections.tenants().requireTenantInTriggers(columns, statements::direct);
             }
         } catch (DatabaseException failure) {
             // The first use of a table checks its row security again.

@@ -60,11 +60,12 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
         configuration.set(new JooqSession(transactions, null, isGuarded));
         configuration.set(new JooqTransactions(transactions));
         var connections = transactions.connections();
-        configuration.setAppending(
+        var parts =
                 new UncheckedParts(
                         connections.tenants(),
                         connections.dialect(),
-                        work -> inspect(transactions, work)));
+                        work -> inspect(transactions, work));
+        configuration.setAppending(parts).setAppending(parts.routines());
         configuration.setAppending(
                 ExecuteListener.onPrepareStart(
                         context -> noteRendered(context, connections.tenants())));
@@ -92,7 +93,7 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
         return configuration.setAppending(new TenantQueries(dialect));
     }
 
-    private static TenantExposure inspect(Transactions transactions, Jdbc.Work<TenantExposure> work)
+    private static boolean inspect(Transactions transactions, Jdbc.Work<Boolean> work)
             throws SQLException {
         var session = transactions.current();
         if (session != null) {
@@ -108,7 +109,7 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
 
     /** The listeners have seen each part of this statement, so its text needs no check. */
     private static void noteRendered(ExecuteContext context, TenantTables tenants) {
-        if (!tenants.isEmpty()) {
+        if (tenants.mayExist()) {
             noteLoan(context);
             if (context.data(LentConnection.class) instanceof LentConnection lent) {
                 lent.noteRenderedByJooq();
@@ -162,7 +163,10 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
                 new UncheckedParts(
                         connections.tenants(), connections.dialect(), work -> work.on(connection));
         return DSL.using(
-                configuration(connections.dialect(), rules).set(connection).setAppending(parts));
+                configuration(connections.dialect(), rules)
+                        .set(connection)
+                        .setAppending(parts)
+                        .setAppending(parts.routines()));
     }
 
     /**

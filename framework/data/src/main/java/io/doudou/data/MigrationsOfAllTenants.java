@@ -1,9 +1,11 @@
 package io.doudou.data;
 
+import io.doudou.data.engine.PostgresPooler;
 import io.doudou.data.sql.Jdbc;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.System.Logger.Level;
 import java.lang.reflect.Array;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
@@ -59,20 +61,14 @@ final class MigrationsOfAllTenants implements InvocationHandler {
         };
     }
 
-    /**
-     * Only a migration without a transaction needs it for the whole session, which a pooler hands
-     * to the next client.
-     */
+    /** Only a migration without a transaction needs it for the whole session. */
     private static boolean set(String tenant, Connection connection) throws SQLException {
         boolean isLocal = !connection.getAutoCommit();
         if (isLocal && tenant.isEmpty()) {
             // Deferred triggers still need it.
             return false;
         }
-        return (isLocal
-                        || Jdbc.exists(
-                                connection,
-                                "select 1 from pg_policy where polname like 'doudou_tenant%'"))
+        return (isLocal || needsSession(tenant, connection))
                 && Jdbc.execute(
                         connection,
                         "set %s %s = '%s'"
@@ -80,5 +76,21 @@ final class MigrationsOfAllTenants implements InvocationHandler {
                                         isLocal ? "local" : "session",
                                         TenantConnection.SETTING,
                                         tenant));
+    }
+
+    /** A pooler hands the session to other clients between two statements. */
+    private static boolean needsSession(String tenant, Connection connection) throws SQLException {
+        if (!Jdbc.exists(
+                connection, "select 1 from pg_policy where polname like 'doudou_tenant%'")) {
+            return false;
+        }
+        boolean isShared = PostgresPooler.isAt(connection.unwrap(Connection.class));
+        if (isShared && !tenant.isEmpty()) {
+            Logs.DATABASE.log(
+                    Level.WARNING,
+                    "behind a pooler, a migration without a transaction has no tenant: if it fails"
+                        + " with doudou.tenant_is_missing, set FLYWAY_URL to the server itself");
+        }
+        return !isShared;
     }
 }

@@ -7,6 +7,7 @@ import org.jooq.Param;
 import org.jooq.SortField;
 import org.jooq.SortOrder;
 import org.jooq.impl.QOM;
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.IdentityHashMap;
@@ -34,6 +35,8 @@ final class PlainQuery {
     private final IdentityHashMap<Field<?>, Integer> columns;
     private final StringBuilder structure = new StringBuilder();
     private final List<Object> values = new ArrayList<>(4);
+    private int tenantColumn;
+    private @Nullable Object tenant;
 
     /**
      * An empty query.
@@ -44,12 +47,27 @@ final class PlainQuery {
         this.columns = columns;
     }
 
+    /** Lets the query's condition also compare this column with a tenant. */
+    void limitTo(int column, Object value) {
+        tenantColumn = column;
+        tenant = value;
+    }
+
     /** Parses a query; returns false if jOOQ has to render it. */
     boolean read(Condition where, OrderField<?>... order) {
-        if (Operator.of(where) == Operator.NONE) {
+        if (Operator.of(where) != Operator.NONE) {
+            if (tenant != null) {
+                structure.append(Operator.AND.code());
+            }
+            if (!add(where, 0)) {
+                return false;
+            }
+        } else if (tenant == null) {
             structure.append(Operator.NONE.code());
-        } else if (!add(where, 0)) {
-            return false;
+        }
+        if (tenant != null) {
+            structure.append(Operator.EQUAL.code()).append((char) tenantColumn);
+            values.add(tenant);
         }
         for (var part : order) {
             if (!addOrder(part)) {
@@ -72,9 +90,13 @@ final class PlainQuery {
     private boolean addOrder(OrderField<?> part) {
         if (part instanceof SortField<?> sorted) {
             var order = sorted.$sortOrder() == SortOrder.DESC ? DESCENDING : ASCENDING;
-            return sorted.$nullOrdering() == null && addColumn(order, sorted.$field());
+            return sorted.$nullOrdering() == null
+                    && !WrappedBinding.losesOrder(sorted.$field())
+                    && addColumn(order, sorted.$field());
         }
-        return part instanceof Field<?> field && addColumn(ASCENDING, field);
+        return part instanceof Field<?> field
+                && !WrappedBinding.losesOrder(field)
+                && addColumn(ASCENDING, field);
     }
 
     private boolean add(Condition condition, int depth) {
@@ -118,12 +140,16 @@ final class PlainQuery {
 
     private boolean addComparison(Operator operator, QOM.CompareCondition<?, ?> condition) {
         var field = condition.$arg1();
-        return addColumn(operator.code(), field) && addValue(field, condition.$arg2());
+        boolean isEquality = operator == Operator.EQUAL || operator == Operator.NOT_EQUAL;
+        return (isEquality || !WrappedBinding.losesOrder(field))
+                && addColumn(operator.code(), field)
+                && addValue(field, condition.$arg2());
     }
 
     private boolean addBetween(Operator operator, QOM.Between<?> condition) {
         var field = condition.$arg1();
         return !condition.$symmetric()
+                && !WrappedBinding.losesOrder(field)
                 && addColumn(operator.code(), field)
                 && addValue(field, condition.$arg2())
                 && addValue(field, condition.$arg3());

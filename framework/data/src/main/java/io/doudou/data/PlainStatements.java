@@ -57,20 +57,14 @@ final class PlainStatements {
     /** A query as SQL with its values; null when jOOQ has to write it. */
     @Nullable PlainStatement of(Condition where, OrderField<?>... order) {
         var query = new PlainQuery(columns);
-        return query.read(ofTenant(where), order)
+        // In jOOQ's own SQL, TenantQueries adds this condition.
+        var tenant = table.currentTenant();
+        if (tenant != null) {
+            query.limitTo(Objects.requireNonNull(table.tenant()).index(), tenant);
+        }
+        return query.read(where, order)
                 ? new PlainStatement(sql(query), query.values(), dialect)
                 : null;
-    }
-
-    /** In jOOQ's own SQL, {@link TenantQueries} adds this condition. */
-    @SuppressWarnings("unchecked") // The value is one of this column.
-    private Condition ofTenant(Condition where) {
-        var tenant = table.currentTenant();
-        return tenant == null
-                ? where
-                : where.and(
-                        ((Field<Object>) fields[Objects.requireNonNull(table.tenant()).index()])
-                                .eq(tenant));
     }
 
     private PlainSql sql(PlainQuery query) {

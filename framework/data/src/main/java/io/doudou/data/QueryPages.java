@@ -36,7 +36,7 @@ record QueryPages(DSLContext jooq, PageLimit limit) {
             throw new IllegalArgumentException(
                     "the page sets the limit and the offset of its query: remove them");
         }
-        // The query is only rendered, and one that is limited to a tenant cannot seek backwards.
+        // The query is only rendered, and on the module path one of a tenant cannot seek backwards.
         if (Tenant.ALL.call(() -> seeks(query))) {
             throw new IllegalArgumentException(
                     "a page counts from the first row of its query: remove seek(...), or fetch the"

@@ -1,16 +1,23 @@
 package io.doudou.data;
 
+import io.doudou.data.Column.Trait;
+
 import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.Param;
 import org.jooq.Query;
 import org.jooq.QueryPart;
+import org.jooq.Select;
 import org.jooq.SortField;
+import org.jooq.Table;
+import org.jooq.TableField;
 import org.jooq.VisitContext;
 import org.jooq.VisitListener;
 import org.jooq.WindowSpecification;
 import org.jooq.impl.QOM;
+import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -26,14 +33,32 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
         if (visit.renderContext() == null) {
             return;
         }
+        if (visit.queryPart() instanceof Field<?> field && choosesByOrder(field)) {
+            checkOrder(field);
+        }
         switch (visit.queryPart()) {
             case QOM.Update<?> update -> Assignment.of(update.$set()).forEach(this::check);
             case QOM.Insert<?> insert -> Assignment.of(insert).forEach(this::check);
-            case QOM.CompareCondition<?, ?> comparison ->
-                    compare(comparison.$arg1(), comparison.$arg2());
+            case Select<?> query -> {
+                query.$orderBy().forEach(order -> checkSorted(order.$field()));
+                firstOfUnion(visit.queryParts()).ifPresent(first -> combine(first, query));
+            }
+            case SortField<?> order when !(order instanceof Field) -> checkSorted(order.$field());
+            case QOM.In<?> in -> combine(List.of(in.$arg1()), fields(in.$arg2()));
+            case QOM.NotIn<?> in -> combine(List.of(in.$arg1()), fields(in.$arg2()));
+            case QOM.CompareCondition<?, ?> comparison -> {
+                compare(comparison.$arg1(), comparison.$arg2());
+                if (comparison instanceof QOM.Lt
+                        || comparison instanceof QOM.Le
+                        || comparison instanceof QOM.Gt
+                        || comparison instanceof QOM.Ge) {
+                    checkOrder(comparison.$arg1());
+                }
+            }
             case QOM.Between<?> range -> {
                 compare(range.$arg1(), range.$arg2());
                 compare(range.$arg1(), range.$arg3());
+                checkOrder(range.$arg1());
             }
             case Field<?> field when field.getDataType().isMultiset() -> checkNested(field);
             case Field<?> field when isNumber(field) -> checkNumber(field, visit);
@@ -62,6 +87,85 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
         }
     }
 
+    /** Pages add the key to each order, for which any will do. */
+    void checkSorted(@Nullable Object part) {
+        if (part instanceof Field<?> field && WrappedBinding.losesOrder(field) && !isKey(field)) {
+            checkOrder(field);
+        }
+    }
+
+    private static boolean isKey(Field<?> field) {
+        return field instanceof TableField<?, ?> column
+                && column.getTable() instanceof RecordTable<?> table
+                && table.declaration(field).filter(it -> it.is(Trait.KEY)).isPresent();
+    }
+
+    private void checkOrder(Field<?> field) {
+        if (WrappedBinding.losesOrder(field)) {
+            report.accept(
+                    "the converter of %s changes the order of its values: sort and compare them in Java, or ask for the stored form with coerce"
+                            .formatted(field.getName()));
+        }
+    }
+
+    /** jOOQ's model shows no union, but renders its further parts directly within the first. */
+    private static Optional<Select<?>> firstOfUnion(QueryPart[] path) {
+        for (int i = path.length - 2; i >= 0; i--) {
+            if (path[i] instanceof Select<?> first) {
+                return Optional.of(first);
+            }
+            if (path[i] instanceof Field
+                    || path[i] instanceof Table
+                    || path[i] instanceof Query
+                    || path[i] instanceof org.jooq.SQL) {
+                break;
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void combine(Select<?> first, Select<?> other) {
+        combine(fields(first), fields(other));
+    }
+
+    private void combine(List<? extends Field<?>> first, List<Field<?>> other) {
+        for (int i = 0; first.size() == other.size() && i < first.size(); i++) {
+            if (!haveOneForm(first.get(i), other.get(i)) && !isNull(other.get(i))) {
+                report.accept(
+                        "%s and %s are stored in different forms, because of a converter: give both one form with coerce"
+                                .formatted(first.get(i).getName(), other.get(i).getName()));
+            }
+        }
+    }
+
+    @SuppressWarnings("deprecation") // Only getSelect() expands an asterisk.
+    private static List<Field<?>> fields(Select<?> query) {
+        return query.getSelect();
+    }
+
+    /** No program can mean this, so it is refused with all defaults. */
+    private static void refuseConvertedFactor(Field<?> field) {
+        var operands =
+                switch (field) {
+                    case QOM.Mul<?> product -> List.of(product.$arg1(), product.$arg2());
+                    case QOM.Div<?> quotient -> List.of(quotient.$arg1(), quotient.$arg2());
+                    default -> List.<Field<?>>of();
+                };
+        for (var each : operands) {
+            var recoded = WrappedBinding.ofRecoded(each);
+            if (operands.stream().allMatch(it -> WrappedBinding.ofRecoded(it) != null)
+                    && recoded != null
+                    && each instanceof Param<?> factor
+                    && factor.getValue() instanceof Number number
+                    && !recoded.bindsAsWritten(number)) {
+                throw new StatementRefused(
+                        "jOOQ would pass the factor %s through the column's converter: calculate with the stored form, as in round(COLUMN.coerce(BigDecimal.class).mul(0.9)).coerce(COLUMN)"
+                                .formatted(number),
+                        null);
+            }
+        }
+    }
+
     /** jOOQ takes a parsed value that has the Java type for a converted one. */
     private void checkNested(Field<?> field) {
         var row = field.getDataType().getRow();
@@ -82,7 +186,8 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
         var recoded = WrappedBinding.ofRecoded(field);
         if (recoded != null) {
             visit.context().data(RecodedColumns.class, true);
-            if (calculates(field) || (choosesByOrder(field) && !keepsOrder(recoded))) {
+            refuseConvertedFactor(field);
+            if (calculates(field)) {
                 reportCalculation();
             }
         }
@@ -143,12 +248,6 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
                 || field instanceof QOM.Max
                 || field instanceof QOM.Least
                 || field instanceof QOM.Greatest;
-    }
-
-    private static boolean keepsOrder(WrappedBinding<?, ?> binding) {
-        return binding.stored(1)
-                .flatMap(one -> binding.stored(2).map(two -> one.compareTo(two) < 0))
-                .orElse(false);
     }
 
     private static boolean haveOneForm(Field<?> one, Field<?> other) {

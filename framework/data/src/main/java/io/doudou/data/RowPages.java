@@ -53,6 +53,11 @@ final class RowPages<R> {
 
     CursorPage<R> after(Condition where, String cursor, int size, OrderField<?>[] order) {
         search.statements().pageLimit().check(size, 1);
+        // The keyset sorts by the stored forms, which hides their converters.
+        var recoded = new RecodedColumns(search.statements()::reportRule);
+        for (var part : order) {
+            recoded.checkSorted(part instanceof SortField<?> sorted ? sorted.$field() : part);
+        }
         var keyset = new Keyset(fields, columns, search.statements().dialect(), total(order));
         // The extra row tells whether another page follows.
         var rows =

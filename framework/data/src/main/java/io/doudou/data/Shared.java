@@ -10,8 +10,8 @@ import java.lang.annotation.Target;
 
 /**
  * Marks a table whose rows all tenants may read and write, such as one of countries. Once one table
- * of a module has a {@link TenantId}, each needs that or this. On a package that has no table with
- * tenants, it stands for all its tables.
+ * of a database has a {@link TenantId}, each needs that or this. On a package that has no table
+ * with tenants, it stands for all its tables.
  */
 @Api
 @Documented

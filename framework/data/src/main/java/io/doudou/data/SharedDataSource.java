@@ -55,8 +55,8 @@ final class SharedDataSource implements DataSource, Lender, DelayedWrites {
     private Connection independent() {
         var connections = transactions.connections();
         var tenants = connections.tenants();
-        if (tenants.isEmpty()
-                || (Tenant.find().isEmpty() && CallScope.current().requestId().isEmpty())) {
+        if ((Tenant.find().isEmpty() && CallScope.current().requestId().isEmpty())
+                || !tenants.mayExist()) {
             return connections.connect();
         }
         return connections.connect(

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -17,9 +16,16 @@ import java.util.Set;
  * The ways by which SQL reaches the rows of all tenants in one database.
  *
  * @param open the tables and views that nothing limits to a tenant, in lower case
+ * @param reached those too that row security limits
+ * @param routines the procedures and functions that use an open table, in lower case
  * @param bypassingUser the database user, if row security does not bind it
  */
-record TenantExposure(Set<String> open, Optional<String> bypassingUser, List<String> warnings) {
+record TenantExposure(
+        Set<String> open,
+        Set<String> reached,
+        Set<String> routines,
+        Optional<String> bypassingUser,
+        List<String> warnings) {
 
     /** Each table, its partitions, and the views and materialized views on these. */
     private static final String OF_POSTGRES =
@@ -75,6 +81,7 @@ record TenantExposure(Set<String> open, Optional<String> bypassingUser, List<Str
                         .stream()
                         .findFirst();
         var open = new HashSet<String>();
+        var reached = new HashSet<String>();
         var warnings = new ArrayList<String>();
         for (var table : tables) {
             var relations =
@@ -89,12 +96,13 @@ record TenantExposure(Set<String> open, Optional<String> bypassingUser, List<Str
                 open.add(bare(table));
             }
             for (var each : relations) {
+                reached.add(bare(each.name()));
                 if (each.isOpen() && open.add(bare(each.name())) && user.isEmpty()) {
                     warning(each, table).ifPresent(warnings::add);
                 }
             }
         }
-        return new TenantExposure(open, user, warnings);
+        return new TenantExposure(open, reached, Set.of(), user, warnings);
     }
 
     private static Optional<String> warning(Relation relation, String table) {
@@ -118,30 +126,56 @@ record TenantExposure(Set<String> open, Optional<String> bypassingUser, List<Str
 
     private static TenantExposure withoutRowSecurity(
             Connection connection, Dialect dialect, Set<String> tables) throws SQLException {
-        var query =
-                dialect == Dialect.SQLITE
-                        ? "select name, sql from sqlite_master where type = 'view'"
-                        : "select table_name, view_definition from information_schema.views where "
-                                + (dialect.isMySql()
-                                        ? "table_schema = database()"
-                                        : "view_definition is not null");
-        var views =
-                Jdbc.query(
-                        connection,
-                        query,
-                        row -> Map.entry(bare(row.getString(1)), row.getString(2)));
+        var stored = new StoredPrograms(connection, dialect);
+        var views = stored.views();
+        var allRoutines = stored.routines();
         var open = new HashSet<>(tables.stream().map(TenantExposure::bare).toList());
-        for (int known = 0; known < open.size(); ) {
-            known = open.size();
+        var routines = new HashSet<String>();
+        for (int known = 0; known < open.size() + routines.size(); ) {
+            known = open.size() + routines.size();
+            // MySQL hides a view's text from a user without SHOW VIEW, and a routine's from most.
             for (var view : views) {
-                // MySQL hides the definition from a user without SHOW VIEW.
-                if (view.getValue().isEmpty()
-                        || TableNames.inStatement(view.getValue(), dialect.product()).stream()
-                                .anyMatch(open::contains)) {
-                    open.add(view.getKey());
+                if (view.text().isEmpty() || uses(view.text(), dialect, open, routines)) {
+                    open.add(view.name());
+                }
+            }
+            for (var routine : allRoutines) {
+                if (routine.text().isEmpty()
+                        || routine.mentions(open)
+                        || routine.mentions(routines)) {
+                    routines.add(routine.name());
                 }
             }
         }
-        return new TenantExposure(open, Optional.empty(), List.of());
+        return new TenantExposure(open, open, routines, Optional.empty(), List.of());
+    }
+
+    /** Whether this SQL names an open table or view, or calls a routine that uses one. */
+    boolean isUsedBy(String sql, Dialect dialect) {
+        return uses(sql, dialect, open, routines);
+    }
+
+    private static boolean uses(
+            String sql, Dialect dialect, Set<String> open, Set<String> routines) {
+        return TableNames.inStatement(sql, dialect.product()).stream().anyMatch(open::contains)
+                || routineIn(sql, dialect, routines).isPresent();
+    }
+
+    /** One of its routines that this SQL calls. */
+    Optional<String> routineIn(String sql, Dialect dialect) {
+        return routineIn(sql, dialect, routines);
+    }
+
+    private static Optional<String> routineIn(String sql, Dialect dialect, Set<String> routines) {
+        if (routines.isEmpty()) {
+            return Optional.empty();
+        }
+        var called = new ArrayList<>(StoredPrograms.calledIn(sql));
+        // A procedure needs no parentheses.
+        var names = TableNames.inStatement(sql, dialect.product());
+        if (names.contains("call")) {
+            called.addAll(names);
+        }
+        return called.stream().filter(routines::contains).findFirst();
     }
 }

@@ -43,8 +43,8 @@ record TenantQueries(Dialect dialect) implements VisitListener {
     }
 
     private Select<?> limited(Select<?> select) {
-        SeekDirection.requireForward(select);
-        return select.$from(limited(select.$from())).$where(enclosed(select.$where()));
+        return SeekDirection.kept(
+                select, select.$from(limited(select.$from())).$where(enclosed(select.$where())));
     }
 
     /**

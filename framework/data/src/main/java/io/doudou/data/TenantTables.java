@@ -12,10 +12,12 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
 /**
@@ -27,8 +29,9 @@ final class TenantTables implements TenantCaches {
     private static final String REMEDY =
             "use the DAO or the generated table, or write the condition yourself, in"
                     + " database.unchecked(() -> ...)";
-    private static final Pattern VIEW =
-            Pattern.compile("(?is)\\s*(create|alter)\\b.{0,200}?\\bview\\b");
+    private static final Pattern PROGRAM =
+            Pattern.compile(
+                    "(?is)\\s*(create|alter)\\b.{0,200}?\\b(view|procedure|function|alias)\\b");
 
     private final Work.Key<Boolean> unchecked = new Work.Key<>();
     private final Set<String> tables = ConcurrentHashMap.newKeySet();
@@ -36,6 +39,9 @@ final class TenantTables implements TenantCaches {
     private final CallSiteWarnings callSites = new CallSiteWarnings();
     private final TableWarnings warnings = new TableWarnings();
     private final AtomicInteger changes = new AtomicInteger();
+    private final Set<String> cached = ConcurrentHashMap.newKeySet();
+    private final UndeclaredTables undeclared = new UndeclaredTables();
+    private final DeclaredTenants declared;
     private final Dialect dialect;
     private final boolean isStrict;
 
@@ -45,13 +51,14 @@ final class TenantTables implements TenantCaches {
     /** Runs work on the connection that the current thread has, or can get. */
     @FunctionalInterface
     interface Catalog {
-        TenantExposure ask(Jdbc.Work<TenantExposure> work) throws SQLException;
+        void ask(Jdbc.Work<Boolean> work) throws SQLException;
     }
 
     private record Inspected(int changes, TenantExposure exposure) {}
 
     TenantTables(Dialect dialect, Settings settings) {
         this.dialect = dialect;
+        this.declared = new DeclaredTenants(dialect);
         this.isStrict = StricterRule.CLOSED_TENANTS.binds(settings);
     }
 
@@ -63,12 +70,43 @@ final class TenantTables implements TenantCaches {
         }
     }
 
+    /** A DAO that is created in {@link #unchecked} is one of a shared table. */
+    void addWithoutTenants(Dao<?, ?> dao) {
+        undeclared.add(dao.getClass(), isUnchecked());
+    }
+
+    void addWithoutTenants(RecordTable<?> table) {
+        undeclared.add(table.getClass(), false);
+    }
+
+    /** Refuses a record in use that does not say whether it has tenants, once another has them. */
+    void requireDeclarations() {
+        if (isEmpty()) {
+            return;
+        }
+        for (var each = undeclared.first(); each.isPresent(); each = undeclared.first()) {
+            refuseSetup(
+                    "%s has tenants, but all of them would see the rows of %s: add a component with @TenantId, or write @Shared on the record"
+                            .formatted(tables.iterator().next(), each.get().getName()));
+            undeclared.tolerate(each.get());
+        }
+    }
+
     void noteSchemaChange() {
         changes.incrementAndGet();
     }
 
     boolean isEmpty() {
         return tables.isEmpty();
+    }
+
+    /** Whether the database has a table with tenants, or one of the class path may be in it. */
+    boolean mayExist() {
+        return !isEmpty() || !declared.isDone();
+    }
+
+    boolean isUnchecked() {
+        return unchecked.get() != null;
     }
 
     <T extends @Nullable Object, X extends Throwable> T unchecked(ScopedValue.CallableOp<T, X> work)
@@ -78,9 +116,7 @@ final class TenantTables implements TenantCaches {
 
     /** Whether the SQL of the current work must be checked. */
     boolean areWatched() {
-        return !isEmpty()
-                && unchecked.get() == null
-                && Tenant.find().filter(Tenant.ALL::equals).isEmpty();
+        return mayExist() && !isUnchecked() && Tenant.find().filter(Tenant.ALL::equals).isEmpty();
     }
 
     /** Refuses a user that row security does not bind, and logs the views that bypass it. */
@@ -95,6 +131,23 @@ final class TenantTables implements TenantCaches {
         }
     }
 
+    /** Refuses a trigger that uses a table with tenants, and names none of these columns. */
+    void requireTenantInTriggers(Set<String> columns, Catalog catalog) {
+        var exposure = exposure(catalog);
+        ask(
+                catalog,
+                connection -> {
+                    for (var each : new StoredPrograms(connection, dialect).triggers()) {
+                        if (exposure.isUsedBy(each.text(), dialect) && !each.mentions(columns)) {
+                            refuseSetup(
+                                    "the trigger %s uses a table with tenants, and nothing limits it to one: compare the tenant's column in it"
+                                            .formatted(each.name()));
+                        }
+                    }
+                    return true;
+                });
+    }
+
     private static String bypasses(String user) {
         return "the database user %s bypasses row security, so plain SQL sees the rows of all tenants: use one without SUPERUSER and BYPASSRLS"
                 .formatted(user);
@@ -102,25 +155,61 @@ final class TenantTables implements TenantCaches {
 
     /** Checks the statements of a library, or of JDBC code. */
     void checkLent(String sql, Connection connection) {
-        if (hasQueryCache && areWatched() && hasTenants(sql)) {
-            refuseCache(
-                    "Hibernate's query cache would give the rows of one tenant to another: turn it"
-                            + " off");
+        if (!mayExist()) {
+            return;
         }
-        checkStatement(sql, work -> work.on(connection));
+        Catalog catalog = work -> work.on(connection);
+        checkStatement(sql, catalog);
+        checkRoutines(sql, catalog);
+        if (!isUnchecked() && (hasQueryCache || !cached.isEmpty() || PlainMyBatis.IS_POSSIBLE)) {
+            checkCaches(TableNames.inStatement(sql, dialect.product()), catalog);
+        }
+    }
+
+    /** Also in {@link Tenant#ALL}, whose rows a tenant would get from the cache. */
+    private void checkCaches(Set<String> names, Catalog catalog) {
+        discover(names, catalog);
+        if (!isEmpty()
+                && !areWatched()
+                && (hasQueryCache || !cached.isEmpty() || PlainMyBatis.isQuerying())) {
+            // Finds the views, which no other check has asked for in Tenant.ALL.
+            var _ = exposure(catalog);
+        }
+        for (var name : names) {
+            if (!isReached(name)) {
+                continue;
+            }
+            if (hasQueryCache) {
+                refuse(
+                        "Hibernate's query cache would give the rows of one tenant to another: turn"
+                                + " it off");
+            } else if (cached.contains(name)) {
+                refuse(
+                        "Hibernate's second-level cache would give the rows of %s of one tenant to another: do not cache its entities or collections"
+                                .formatted(name));
+            } else if (PlainMyBatis.isQuerying()) {
+                refuse(
+                        "the caches of MyBatis would give the rows of one tenant to another: add a"
+                                + " MyBatisPlugin to its configuration");
+            }
+        }
     }
 
     void checkStatement(String sql, Catalog catalog) {
         if (areWatched()) {
             check(TableNames.inStatement(sql, dialect.product()), catalog);
         }
-        if (!isEmpty() && VIEW.matcher(sql).lookingAt()) {
+        if (!isEmpty() && PROGRAM.matcher(sql).lookingAt()) {
             noteSchemaChange();
         }
     }
 
     /** Checks the {@link TableNames} of SQL, in work that is {@linkplain #areWatched watched}. */
     void check(Set<String> names, Catalog catalog) {
+        discover(names, catalog);
+        if (isEmpty()) {
+            return;
+        }
         if (names.contains("truncate")
                 && (names.contains("cascade") || names.stream().anyMatch(bareNames::contains))) {
             refuse(
@@ -142,6 +231,33 @@ final class TenantTables implements TenantCaches {
                                         + REMEDY));
     }
 
+    private void discover(Set<String> names, Catalog catalog) {
+        if (declared.isDue(names)) {
+            ask(
+                    catalog,
+                    connection -> {
+                        declared.look(connection, this::add);
+                        return true;
+                    });
+        }
+    }
+
+    /** Refuses a call of a procedure or function that uses a table with tenants. */
+    void checkRoutines(String sql, Catalog catalog) {
+        if (dialect != Dialect.POSTGRES && dialect != Dialect.SQLITE && areWatched()) {
+            discover(Set.of(), catalog);
+            if (!isEmpty()) {
+                exposure(catalog)
+                        .routineIn(sql, dialect)
+                        .ifPresent(
+                                name ->
+                                        refuse(
+                                                "%s may use a table with tenants, and nothing limits it to one: %s"
+                                                        .formatted(name, REMEDY)));
+            }
+        }
+    }
+
     private Optional<String> firstOpen(Set<String> names, Catalog catalog) {
         return names.stream().filter(name -> exposure(catalog).open().contains(name)).findFirst();
     }
@@ -152,21 +268,26 @@ final class TenantTables implements TenantCaches {
         if (last != null && last.changes() == now) {
             return last.exposure();
         }
+        var result = new AtomicReference<TenantExposure>();
+        ask(
+                catalog,
+                connection -> {
+                    var found = TenantExposure.of(connection, dialect, Set.copyOf(tables));
+                    found.warnings().forEach(warnings::warn);
+                    found.bypassingUser()
+                            .filter(_ -> !isStrict)
+                            .ifPresent(user -> warnings.warn(tolerated(bypasses(user))));
+                    inspected = new Inspected(now, found);
+                    result.set(found);
+                    return true;
+                });
+        return Objects.requireNonNull(result.get());
+    }
+
+    /** The log of statements and the spans show only those of the program. */
+    private static void ask(Catalog catalog, Jdbc.Work<Boolean> work) {
         try {
-            // The log of statements and the spans show only those of the program.
-            var found =
-                    catalog.ask(
-                            connection ->
-                                    TenantExposure.of(
-                                            ConnectionProxy.pooled(connection),
-                                            dialect,
-                                            Set.copyOf(tables)));
-            found.warnings().forEach(warnings::warn);
-            found.bypassingUser()
-                    .filter(_ -> !isStrict)
-                    .ifPresent(user -> warnings.warn(tolerated(bypasses(user))));
-            inspected = new Inspected(now, found);
-            return found;
+            catalog.ask(connection -> work.on(ConnectionProxy.pooled(connection)));
         } catch (SQLException failure) {
             throw Failures.outsideTransaction(failure);
         }
@@ -176,12 +297,19 @@ final class TenantTables implements TenantCaches {
     public boolean hasTenants(String sql) {
         return !isEmpty()
                 && TableNames.inStatement(sql, dialect.product()).stream()
-                        .anyMatch(bareNames::contains);
+                        .anyMatch(this::isReached);
+    }
+
+    /** Whether it is a table with tenants, or a view that is known to read one. */
+    private boolean isReached(String name) {
+        var last = inspected;
+        return bareNames.contains(name)
+                || (last != null && last.exposure().reached().contains(name));
     }
 
     @Override
     public void refuseCache(String problem) {
-        if (unchecked.get() == null) {
+        if (!isUnchecked()) {
             refuse(problem);
         }
     }
@@ -189,6 +317,18 @@ final class TenantTables implements TenantCaches {
     @Override
     public void noteQueryCache() {
         hasQueryCache = true;
+    }
+
+    @Override
+    public void noteCached(String table) {
+        cached.addAll(TableNames.inStatement(table, dialect.product()));
+    }
+
+    private void refuseSetup(String problem) {
+        if (isStrict) {
+            throw new IllegalStateException(problem);
+        }
+        warnings.warn(tolerated(problem));
     }
 
     private void refuse(String problem) {

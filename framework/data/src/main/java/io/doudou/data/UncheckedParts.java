@@ -2,6 +2,7 @@ package io.doudou.data;
 
 import io.doudou.data.sql.TableNames;
 
+import org.jooq.ExecuteListener;
 import org.jooq.Field;
 import org.jooq.Name;
 import org.jooq.QueryPart;
@@ -29,7 +30,7 @@ record UncheckedParts(TenantTables tables, Dialect dialect, TenantTables.Catalog
         switch (visit.queryPart()) {
             case RecordTable<?> own -> learn(own);
             case TenantRows _ -> {}
-            case SQL plain when !tables.isEmpty() -> check(plain.toString(), parent(visit));
+            case SQL plain when tables.mayExist() -> check(plain.toString(), parent(visit));
             case TableImpl<?> other when tables.areWatched() && !TenantQueries.qualifies(visit) ->
                     check(other.getUnqualifiedName(), visit);
             case Name name when tables.areWatched() && parent(visit) instanceof SQL ->
@@ -45,7 +46,21 @@ record UncheckedParts(TenantTables tables, Dialect dialect, TenantTables.Catalog
     private void learn(RecordTable<?> table) {
         if (table.tenant() != null) {
             tables.add(String.join(".", table.unaliased().getQualifiedName().getName()));
+        } else {
+            tables.addWithoutTenants(table);
         }
+        tables.requireDeclarations();
+    }
+
+    /** Only the whole text shows each call of a function. */
+    ExecuteListener routines() {
+        return ExecuteListener.onRenderEnd(
+                context -> {
+                    var sql = context.sql();
+                    if (sql != null) {
+                        tables.checkRoutines(sql, catalog);
+                    }
+                });
     }
 
     private void check(String sql, @Nullable QueryPart parent) {

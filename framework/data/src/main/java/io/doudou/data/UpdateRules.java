@@ -17,14 +17,17 @@ import org.jooq.impl.DSL;
 import org.jooq.impl.QOM;
 import org.jspecify.annotations.Nullable;
 
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Applies a table's version, audit columns and constraints to the program's jOOQ updates. */
+/** Applies a table's version, audit columns and constraints to the program's jOOQ writes. */
 record UpdateRules(Statements statements) implements VisitListener {
 
     @Override
@@ -36,14 +39,23 @@ record UpdateRules(Statements statements) implements VisitListener {
         switch (visit.queryPart()) {
             case QOM.Update<?> update -> {
                 requireFilter(update.$table(), update.$where());
+                Assignment.of(update.$set())
+                        .forEach(it -> it.table(update.$table()).ifPresent(this::requireUnowned));
                 completed(update.$table(), update.$set(), visit)
                         .ifPresent(set -> visit.queryPart(update.$set(set)));
             }
-            case QOM.Insert<?> insert ->
-                    completed(insert.$into(), insert.$updateSet(), visit)
-                            .ifPresent(set -> visit.queryPart(insert.$updateSet(set)));
-            case QOM.Delete<?> delete when !isEmulation(visit) ->
-                    requireFilter(delete.$from(), delete.$where());
+            case QOM.Insert<?> insert -> {
+                requireUnowned(insert.$into());
+                var stamped = stamped(insert, visit);
+                stamped.ifPresent(visit::queryPart);
+                completed(insert.$into(), insert.$updateSet(), visit)
+                        .ifPresent(set -> visit.queryPart(stamped.orElse(insert).$updateSet(set)));
+            }
+            case QOM.Delete<?> delete when !isEmulation(visit) -> {
+                requireFilter(delete.$from(), delete.$where());
+                requireUnowned(delete.$from());
+            }
+            case QOM.Merge<?> merge -> requireUnowned(merge.$into());
             default -> {}
         }
     }
@@ -53,7 +65,8 @@ record UpdateRules(Statements statements) implements VisitListener {
         if (visit.queryPart() instanceof QOM.Merge<?> merge
                 && !isEmulation(visit)
                 && merge.$into() instanceof RecordTable<?> table
-                && automatic(table).findAny().isPresent()) {
+                && (automatic(table).findAny().isPresent()
+                        || stamps(table).findAny().isPresent())) {
             statements.reportRule(
                     "a merge into %s would skip its version and audit columns: use update, or onDuplicateKeyUpdate()"
                             .formatted(table.getName()));
@@ -68,15 +81,93 @@ record UpdateRules(Statements statements) implements VisitListener {
                 .onExecuteStart(
                         context -> {
                             if (context.data(UpdateRules.class) == null
-                                    && context.query() instanceof QOM.Update<?> update
-                                    && missing(update.$table(), Assignment.of(update.$set()))
-                                            .stream()
-                                            .anyMatch(it -> it.column().isChangeStamp())) {
+                                    && getsStamps(context.query())) {
                                 statements.reportRule(
-                                        "a kept update cannot fill audit columns: drop"
+                                        "a kept statement cannot fill audit columns: drop"
                                                 + " keepStatement");
                             }
                         });
+    }
+
+    private static boolean getsStamps(@Nullable Query query) {
+        return switch (query) {
+            case QOM.Update<?> update -> getsStamps(update.$table(), update.$set());
+            case QOM.Insert<?> insert ->
+                    !missingStamps(insert).isEmpty()
+                            || getsStamps(insert.$into(), insert.$updateSet());
+            case null, default -> false;
+        };
+    }
+
+    private static boolean getsStamps(
+            @Nullable Table<?> table, Map<? extends FieldOrRow, ? extends FieldOrRowOrSelect> set) {
+        return missing(table, Assignment.of(set)).stream()
+                .anyMatch(it -> it.column().isChangeStamp());
+    }
+
+    /** The owner's next update would undo a write that has not raised its version. */
+    private void requireUnowned(@Nullable Table<?> changed) {
+        if (changed instanceof RecordTable<?> table) {
+            var name = String.join(".", table.unaliased().getQualifiedName().getName());
+            var owner = statements.owners().get(name);
+            if (owner != null && !statements.connections().tenants().isUnchecked()) {
+                statements.reportRule(
+                        "a write to %s would skip the version of %s: pass the owner to its DAO, or raise the version in the same transaction, in database.unchecked(() -> ...)"
+                                .formatted(name, owner));
+            }
+        }
+    }
+
+    /** The insert with the audit columns that it leaves out; empty if it leaves out none. */
+    private Optional<QOM.Insert<?>> stamped(QOM.Insert<?> insert, VisitContext visit) {
+        if (batched(visit) == null) {
+            for (var each : Assignment.of(insert)) {
+                each.parameters().forEach(value -> check(insert.$into(), each, value));
+            }
+        }
+        var missing = missingStamps(insert);
+        if (missing.isEmpty()) {
+            return Optional.empty();
+        }
+        if (!statements.appliesTableRules()) {
+            statements
+                    .warnings()
+                    .warn(
+                            "an insert through jOOQ leaves out %s: use the DAO (any insert sets it from doudou.defaults 0.6.0 on)"
+                                    .formatted(missing.getFirst().field()));
+            return Optional.empty();
+        }
+        if (insert.$select() != null || insert.$defaultValues()) {
+            throw new StatementRefused(
+                    "an insert without a list of values cannot fill the audit column %s: give it a value"
+                            .formatted(missing.getFirst().field()),
+                    null);
+        }
+        var columns = new ArrayList<Field<?>>(insert.$columns());
+        missing.forEach(each -> columns.add(each.field()));
+        var now = statements.now();
+        var stamps = missing.stream().<Field<?>>map(each -> each.stamp(now)).toList();
+        var rows =
+                insert.$values().stream()
+                        .map(
+                                row ->
+                                        DSL.row(
+                                                Stream.concat(row.fieldStream(), stamps.stream())
+                                                        .toList()))
+                        .toList();
+        return Optional.of(insert.$columns(columns).$values(rows));
+    }
+
+    /** An insert that lists no columns has all. */
+    private static List<Automatic> missingStamps(QOM.Insert<?> insert) {
+        if (!(insert.$into() instanceof RecordTable<?> table)
+                || (insert.$columns().isEmpty() && !insert.$defaultValues())) {
+            return List.of();
+        }
+        var given = insert.$columns().stream().map(Field::getName).toList();
+        return stamps(table)
+                .filter(it -> given.stream().noneMatch(it.column().name()::equalsIgnoreCase))
+                .toList();
     }
 
     private static boolean isEmulation(VisitContext visit) {
@@ -120,38 +211,38 @@ record UpdateRules(Statements statements) implements VisitListener {
     }
 
     private static List<Automatic> missing(@Nullable Table<?> changed, List<Assignment> given) {
-        return given.stream()
-                .flatMap(each -> each.table(changed).stream())
-                .distinct()
-                .flatMap(
-                        table ->
-                                automatic(table)
-                                        .filter(
-                                                it ->
-                                                        given.stream()
-                                                                .noneMatch(
-                                                                        each ->
-                                                                                each.target()
-                                                                                                .getName()
-                                                                                                .equalsIgnoreCase(
-                                                                                                        it.column()
-                                                                                                                .name())
-                                                                                        && each.table(
-                                                                                                        changed)
-                                                                                                .equals(
-                                                                                                        Optional
-                                                                                                                .of(
-                                                                                                                        table)))))
-                .toList();
+        var missing = new ArrayList<Automatic>();
+        for (var table :
+                given.stream().flatMap(it -> it.table(changed).stream()).distinct().toList()) {
+            var names =
+                    given.stream()
+                            .filter(it -> it.table(changed).equals(Optional.of(table)))
+                            .map(it -> it.target().getName())
+                            .toList();
+            automatic(table)
+                    .filter(it -> names.stream().noneMatch(it.column().name()::equalsIgnoreCase))
+                    .forEach(missing::add);
+        }
+        return missing;
     }
 
+    /** The columns that each update changes. */
     private static Stream<Automatic> automatic(RecordTable<?> table) {
+        return columns(table, it -> it.is(Trait.VERSION) || it.isChangeStamp());
+    }
+
+    /** The columns that each insert fills. */
+    private static Stream<Automatic> stamps(RecordTable<?> table) {
+        return columns(table, Column::isStamp);
+    }
+
+    private static Stream<Automatic> columns(RecordTable<?> table, Predicate<Column<?>> chosen) {
         return table.fieldStream()
                 .flatMap(
                         field ->
                                 table
                                         .declaration(field)
-                                        .filter(it -> it.is(Trait.VERSION) || it.isChangeStamp())
+                                        .filter(chosen)
                                         .map(it -> new Automatic(field, it))
                                         .stream());
     }
@@ -159,7 +250,7 @@ record UpdateRules(Statements statements) implements VisitListener {
     /** A parameter would shift those that the program binds by index. */
     private Field<?> next(Automatic each) {
         return each.column().isChangeStamp()
-                ? DSL.inline(Fills.stamp(each.column(), statements.now()), each.field())
+                ? each.stamp(statements.now())
                 : DSL.field(
                         TableSql.nextVersion(each.column(), "{0}", statements.dialect()),
                         each.field().getDataType(),
@@ -174,26 +265,46 @@ record UpdateRules(Statements statements) implements VisitListener {
                 : null;
     }
 
-    @SuppressWarnings("ReferenceEquality") // Placeholders have equal values.
     private void checkBatchValue(VisitContext visit) {
-        if (visit.queryPart() instanceof Param<?> value
-                && batched(visit) instanceof QOM.Update<?> update) {
-            var placeholders =
-                    (List<?>)
-                            Objects.requireNonNull(visit.context().executeContext())
-                                    .data()
-                                    .computeIfAbsent(
-                                            Param.class,
-                                            _ ->
-                                                    update.getParams().values().stream()
-                                                            .filter(it -> !it.isInline())
-                                                            .toList());
-            int index = visit.context().peekIndex() - 1;
-            for (var each : Assignment.of(update.$set())) {
-                if (index < placeholders.size()
-                        && each.parameters().anyMatch(it -> it == placeholders.get(index))) {
-                    check(update.$table(), each, value);
-                }
+        if (visit.queryPart() instanceof Param<?> value) {
+            switch (batched(visit)) {
+                case QOM.Update<?> update ->
+                        checkBatchValue(
+                                value,
+                                update,
+                                update.$table(),
+                                Assignment.of(update.$set()),
+                                visit);
+                case QOM.Insert<?> insert ->
+                        checkBatchValue(
+                                value, insert, insert.$into(), Assignment.of(insert), visit);
+                case null, default -> {}
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Placeholders have equal values.
+    private void checkBatchValue(
+            Param<?> value,
+            Query query,
+            @Nullable Table<?> table,
+            List<Assignment> assignments,
+            VisitContext visit) {
+        var placeholders =
+                (List<?>)
+                        Objects.requireNonNull(visit.context().executeContext())
+                                .data()
+                                .computeIfAbsent(
+                                        Param.class,
+                                        _ ->
+                                                query.getParams().values().stream()
+                                                        .filter(it -> !it.isInline())
+                                                        .toList());
+        int index = visit.context().peekIndex() - 1;
+        for (var each : assignments) {
+            if (index < placeholders.size()
+                    && each.parameters().anyMatch(it -> it == placeholders.get(index))) {
+                check(table, each, value);
             }
         }
     }
@@ -213,10 +324,15 @@ record UpdateRules(Statements statements) implements VisitListener {
             if (statements.appliesTableRules()) {
                 throw refused;
             }
-            statements.reportRule("an update through jOOQ breaks a constraint of " + field);
+            statements.reportRule("a write through jOOQ breaks a constraint of " + field);
         }
     }
 
-    /** A column that each update changes. */
-    private record Automatic(Field<?> field, Column<?> column) {}
+    /** A column that a statement sets without being told to. */
+    private record Automatic(Field<?> field, Column<?> column) {
+
+        Field<?> stamp(Instant now) {
+            return DSL.inline(Fills.stamp(column, now), field);
+        }
+    }
 }

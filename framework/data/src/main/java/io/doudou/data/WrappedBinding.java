@@ -22,6 +22,8 @@ import java.io.Serial;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -40,11 +42,23 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
     private static final Set<Class<?>> WHOLE =
             Set.of(Byte.class, Short.class, Integer.class, Long.class);
 
+    /** Ascending samples. As text, 10 comes before 9. */
+    private static final List<Integer> NUMBERS = List.of(-10, -1, 0, 1, 2, 9, 10, 100);
+
+    private static final List<String> TEXTS = List.of("a", "ab", "b", "ba", "c", "m", "n", "z");
+
     private final Binding<?, T> usual;
     private final Converter<S, T> converter;
     private final Converter<?, T> exact;
+    private final transient StoredForms written;
+    private volatile @Nullable Boolean keepsOrder;
 
-    private WrappedBinding(Binding<?, T> usual, Converter<S, T> converter, Converter<?, T> exact) {
+    private WrappedBinding(
+            Binding<?, T> usual,
+            Converter<S, T> converter,
+            Converter<?, T> exact,
+            StoredForms written) {
+        this.written = written;
         this.usual = usual;
         this.converter = converter;
         this.exact = exact;
@@ -62,20 +76,27 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
         }
         return plain.getType() == String.class && isBuiltIn(exact.toType())
                 ? DefaultDataType.getDataType(SQLDialect.DEFAULT, plain.getType())
-                        .asConvertedDataType(new WrappedBinding<>(usual.getBinding(), exact, exact))
+                        .asConvertedDataType(
+                                new WrappedBinding<>(
+                                        usual.getBinding(), exact, exact, new StoredForms()))
                 : usual;
     }
 
     @SuppressWarnings("NullAway") // jOOQ's converters may give null.
     private static <S, V, T> DataType<T> guarded(
             DataType<S> base, DataType<T> usual, Converter<V, T> exact) {
+        var written = new StoredForms();
         var guard =
                 Converter.ofNullable(
                         base.getType(),
                         exact.toType(),
-                        number -> unchanged(number, exact),
+                        number ->
+                                isBuiltIn(exact.toType())
+                                        ? written.add(unchanged(number, exact))
+                                        : unchanged(number, exact),
                         value -> DSL.val(exact.to(value), base).getValue());
-        return base.asConvertedDataType(new WrappedBinding<>(usual.getBinding(), guard, exact));
+        return base.asConvertedDataType(
+                new WrappedBinding<>(usual.getBinding(), guard, exact, written));
     }
 
     private static <V, T> T unchanged(Object number, Converter<V, T> exact) {
@@ -119,15 +140,58 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
     }
 
     /** The stored form of a number; empty if that is no number, or the converter refuses it. */
-    Optional<BigDecimal> stored(int number) {
+    Optional<BigDecimal> stored(Object number) {
         try {
-            return Optional.ofNullable(ExactConversions.of(number, exact.toType()))
-                    .<Object>map(it -> exact.to(exact.toType().cast(it)))
+            return storedForm(number)
                     .map(it -> (BigDecimal) ExactConversions.of(it, BigDecimal.class))
                     .map(BigDecimal::stripTrailingZeros);
+        } catch (RuntimeException noNumber) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Object> storedForm(Object value) {
+        try {
+            return Optional.ofNullable(
+                            exact.toType().isInstance(value)
+                                    ? value
+                                    : ExactConversions.of(value, exact.toType()))
+                    .map(it -> exact.to(exact.toType().cast(it)));
         } catch (RuntimeException refused) {
             return Optional.empty();
         }
+    }
+
+    /** Whether the database gets the number that the program wrote for this parameter's value. */
+    boolean bindsAsWritten(Object number) {
+        var given = (BigDecimal) ExactConversions.of(number, BigDecimal.class);
+        return written.contains(number)
+                || (given != null
+                        && stored(number).filter(it -> it.compareTo(given) == 0).isPresent());
+    }
+
+    /** Whether the database sorts a part's values in another order than they have in Java. */
+    static boolean losesOrder(@Nullable Object part) {
+        var own = ofRecoded(part);
+        return own != null && !own.keepsOrder();
+    }
+
+    private boolean keepsOrder() {
+        var known = keepsOrder;
+        if (known == null) {
+            known = samplesKeepOrder();
+            keepsOrder = known;
+        }
+        return known;
+    }
+
+    @SuppressWarnings("unchecked") // Only numbers and strings are stored, each as one class.
+    private boolean samplesKeepOrder() {
+        var stored = new ArrayList<Comparable<Object>>();
+        for (Object sample : exact.toType() == String.class ? TEXTS : NUMBERS) {
+            storedForm(sample).ifPresent(it -> stored.add((Comparable<Object>) it));
+        }
+        return stored.equals(stored.stream().sorted().toList());
     }
 
     @Override

@@ -286,6 +286,29 @@ class RowSecurityTest {
     }
 
     @Test
+    void aMigrationWithoutATransactionLeavesNoSettingBehindAPooler() throws Exception {
+        var migrations = Files.createDirectory(folder.resolve("migrations"));
+        Files.writeString(migrations.resolve("V2__index.sql"), "create index on note (text);");
+        Files.writeString(migrations.resolve("V2__index.sql.conf"), "executeInTransaction=false");
+        try (var _ = openAsOwner();
+                var pooler = new PgBouncer(folder, url, owner);
+                var other = DriverManager.getConnection(pooler.url() + "&prepareThreshold=0")) {
+            var flyway =
+                    Flyway.configure()
+                            .dataSource(pooler.url() + "&preferQueryMode=simple", null, null)
+                            .locations("filesystem:" + migrations)
+                            .baselineOnMigrate(true);
+            MigrationsOfAllTenants.addTo(flyway, Flyway.class.getClassLoader());
+
+            assertThat(flyway.load().migrate().migrationsExecuted).isOne();
+            // The pooler uses its eight sessions in turn.
+            for (int i = 0; i < 16; i++) {
+                assertThatThrownBy(() -> texts(other)).hasMessageContaining("tenant_is_missing");
+            }
+        }
+    }
+
+    @Test
     void aUserThatBypassesRowSecurityIsRefusedOrWithEarlierDefaultsNamed() throws Exception {
         try (var log = new LogLines("io.doudou.data");
                 var _ = openAsOwner();
@@ -421,6 +444,24 @@ class RowSecurityTest {
                                         Tenant.of("a")
                                                 .call(session.getMapper(CachedMapper.class)::texts))
                         .hasMessageContaining("set useCache to false");
+            }
+        }
+    }
+
+    @Test
+    void myBatisNeedsItsPluginEvenForAllTenants() {
+        try (var database = openAsOwner()) {
+            var configuration =
+                    new Configuration(
+                            new Environment(
+                                    "notes", new JdbcTransactionFactory(), database.dataSource()));
+            configuration.addMapper(CachedMapper.class);
+            try (var session = new SqlSessionFactoryBuilder().build(configuration).openSession()) {
+                var mapper = session.getMapper(CachedMapper.class);
+                for (var tenant : List.of(Tenant.of("a"), Tenant.ALL)) {
+                    assertThatThrownBy(() -> tenant.call(mapper::texts))
+                            .hasMessageContaining("add a MyBatisPlugin");
+                }
             }
         }
     }

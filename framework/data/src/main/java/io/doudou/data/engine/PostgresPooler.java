@@ -10,7 +10,7 @@ import java.sql.SQLException;
  * transaction another connection to the server. The program brings the driver, so it is reached by
  * reflection.
  */
-final class PostgresPooler {
+public final class PostgresPooler {
 
     private PostgresPooler() {}
 
@@ -22,17 +22,28 @@ final class PostgresPooler {
      */
     static boolean adapt(Connection connection, String url) throws SQLException {
 
+        if (!isAt(connection)) {
+            return false;
+        }
         try {
-            var driver = connection.getClass();
-            // A pooler greets its clients with a process id that it has made up.
-            var greeted = driver.getMethod("getBackendPID").invoke(connection);
-            if (Integer.valueOf(serverProcess(connection)).equals(greeted)) {
-                return false;
-            }
             if (!url.contains("prepareThreshold=")) {
-                driver.getMethod("setPrepareThreshold", int.class).invoke(connection, 0);
+                connection
+                        .getClass()
+                        .getMethod("setPrepareThreshold", int.class)
+                        .invoke(connection, 0);
             }
             return true;
+        } catch (ReflectiveOperationException otherDriver) {
+            return false;
+        }
+    }
+
+    /** Whether this connection of the driver leads to a pooler. */
+    public static boolean isAt(Connection connection) throws SQLException {
+        try {
+            // A pooler greets its clients with a process id that it has made up.
+            var greeted = connection.getClass().getMethod("getBackendPID").invoke(connection);
+            return !Integer.valueOf(serverProcess(connection)).equals(greeted);
         } catch (ReflectiveOperationException otherDriver) {
             return false;
         }

@@ -3,6 +3,8 @@ package io.doudou.data.hibernate;
 import io.doudou.call.Tenant;
 import io.doudou.data.sql.TenantCaches;
 
+import org.hibernate.SessionFactory;
+import org.hibernate.SessionFactoryObserver;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.event.spi.EventType;
 import org.hibernate.event.spi.LoadEvent;
@@ -41,10 +43,35 @@ final class TenantsListener
         if (factory.getSessionFactoryOptions().isQueryCacheEnabled()) {
             caches.noteQueryCache();
         }
+        factory.addObserver(
+                new SessionFactoryObserver() {
+                    @Override
+                    public void sessionFactoryCreated(SessionFactory created) {
+                        noteCached(factory);
+                    }
+                });
         var listeners = factory.getEventEngine().getListenerRegistry();
         listeners.getEventListenerGroup(EventType.LOAD).prependListener(this);
         listeners.getEventListenerGroup(EventType.POST_LOAD).appendListener(this);
         listeners.getEventListenerGroup(EventType.POST_INSERT).appendListener(this);
+    }
+
+    /** Collections, natural ids and stateless sessions fill the cache without these events. */
+    private void noteCached(SessionFactoryImplementor factory) {
+        var model = factory.getMappingMetamodel();
+        model.forEachEntityDescriptor(
+                entity -> {
+                    if (entity.canReadFromCache() || entity.hasNaturalIdCache()) {
+                        Stream.of(entity.getQuerySpaces())
+                                .forEach(table -> caches.noteCached(table.toString()));
+                    }
+                });
+        model.forEachCollectionDescriptor(
+                collection -> {
+                    if (collection.hasCache()) {
+                        Stream.of(collection.getCollectionSpaces()).forEach(caches::noteCached);
+                    }
+                });
     }
 
     @Override

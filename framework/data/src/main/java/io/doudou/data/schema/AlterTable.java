@@ -67,7 +67,42 @@ final class AlterTable implements Alterations {
             return;
         }
         var step = new AlterColumn(planning.dialect(), change).step(ownSequence(change));
-        draft.add(Phase.CHANGE, step.warning(locks.of(change)));
+        draft.add(Phase.CHANGE, ofTenant(step, change).warning(locks.of(change)));
+    }
+
+    /** Policies and foreign keys hold on to the type of the tenant's column. */
+    private Step ofTenant(Step step, ColumnChange change) throws SQLException {
+        var tenant =
+                planning.tables().stream()
+                        .map(DesiredTable::record)
+                        .filter(it -> it.name().equalsIgnoreCase(table))
+                        .flatMap(it -> it.tenant().stream())
+                        .filter(it -> it.name().equalsIgnoreCase(change.to().name()))
+                        .findFirst();
+        if (tenant.isEmpty() || !(change.changesType() || change.changesCollation())) {
+            return step;
+        }
+        if (planning.dialect() == Dialect.MARIADB) {
+            refuseKeysOn(change.to().name());
+        }
+        return new RowSecurity(planning.catalog(), false)
+                .around(step, table, stored.name(), tenant.get());
+    }
+
+    private void refuseKeysOn(String column) throws SQLException {
+        for (var each : planning.tables()) {
+            var name = each.details().name();
+            var keys = planning.catalog().inspect(name).map(TableDetails::foreignKeys);
+            for (var details : keys.orElse(List.of())) {
+                var key = details.definition();
+                if ((name.equals(table) && key.columns().contains(column))
+                        || (key.table().equals(table) && key.referenced().contains(column))) {
+                    draft.refuse(
+                            "MariaDB cannot change %s.%s while the foreign key %s of %s has it: drop that by hand, and the next plan adds it again"
+                                    .formatted(table, column, key.name(), name));
+                }
+            }
+        }
     }
 
     private Optional<String> ownSequence(ColumnChange change) throws SQLException {

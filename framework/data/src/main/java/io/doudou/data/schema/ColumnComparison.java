@@ -55,11 +55,17 @@ final class ColumnComparison {
             return;
         }
         var has = sides.planning().purpose() == Planning.Purpose.MIGRATION ? "may have" : "has";
+        var advice =
+                sides.planning()
+                                .tenantOf(sides.table())
+                                .filter(wanted.name()::equalsIgnoreCase)
+                                .isPresent()
+                        ? "add it in a migration of your own, which gives each row its tenant"
+                        : "write @Column(options = \"default ...\") or @Nullable";
         sides.draft()
                 .refuse(
-                        "%s %s rows, and the new column %s would have no value there: write"
-                                        .formatted(sides.table(), has, wanted.name())
-                                + " @Column(options = \"default ...\") or @Nullable");
+                        "%s %s rows, and the new column %s would have no value there: %s"
+                                .formatted(sides.table(), has, wanted.name(), advice));
     }
 
     private void change(ColumnDetails actual, ColumnDetails wanted, ColumnDetails normalized)

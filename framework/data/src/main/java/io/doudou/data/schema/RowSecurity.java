@@ -63,6 +63,23 @@ record RowSecurity(Catalog catalog, boolean allowDrop) {
         }
     }
 
+    /**
+     * PostgreSQL does not change the type of a column that a policy compares, so the step that does
+     * this also writes the policies anew. Its statements share a transaction.
+     */
+    Step around(Step change, String table, String stored, RecordDescription.Column tenant)
+            throws SQLException {
+        if (tenantOf(stored).isEmpty()) {
+            return change;
+        }
+        var name = catalog.quoted(table);
+        boolean permits = policies(stored).stream().anyMatch(it -> it.name().equals(POLICY));
+        var sql = new ArrayList<>(List.of(drop(LIMIT, name), drop(POLICY, name)));
+        sql.addAll(change.change().sql());
+        sql.addAll(guard(table, tenant, permits).change().sql());
+        return Step.of(change.change().words(), sql);
+    }
+
     private record Policy(String name, boolean isPermissive, boolean isForced) {
 
         boolean isOurs() {

@@ -118,6 +118,12 @@ final class TableComparison {
                 .anyMatch(old -> old.isValid() && index.isEquivalent(old.definition()))) {
             return;
         }
+        // H2 serves it with the index of the primary key, and lists only that.
+        if (sides.planning().dialect() == Dialect.H2
+                && sides.planning().beginsWithTenant(wanted.name(), index)
+                && sorted(index.columns()).equals(sorted(found.key()))) {
+            return;
+        }
         var namesake =
                 found.indexes().stream()
                         .filter(old -> old.name().equalsIgnoreCase(index.name()))

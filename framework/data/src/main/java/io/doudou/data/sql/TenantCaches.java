@@ -14,4 +14,7 @@ public interface TenantCaches {
      * security.
      */
     void noteQueryCache();
+
+    /** The same for one table, which a cached entity or collection is read from. */
+    void noteCached(String table);
 }

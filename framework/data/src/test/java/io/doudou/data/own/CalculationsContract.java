@@ -2,6 +2,7 @@ package io.doudou.data.own;
 
 import static io.doudou.data.Conditions.allRows;
 import static io.doudou.data.own.QuoteTable.QUOTE;
+import static io.doudou.data.own.RatingTable.RATING;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -9,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
+import io.doudou.data.Page;
 import io.doudou.data.StatementRefused;
 import io.doudou.data.schema.Tables;
 import io.doudou.testkit.LogLines;
@@ -234,6 +236,81 @@ abstract class CalculationsContract {
                                 .limit(1)
                                 .fetchInto(Quote.class))
                 .containsExactly(row);
+    }
+
+    @Test
+    void aUnionOrASubqueryTakesOnlyColumnsOfOneForm() {
+        var jooq = database.jooq();
+        var prices = DSL.select(QUOTE.PRICE).from(QUOTE);
+        var amounts = DSL.select(QUOTE.AMOUNT).from(QUOTE);
+        List<Runnable> mixed =
+                List.of(
+                        () -> jooq.select(QUOTE.PRICE).from(QUOTE).union(amounts).fetch(),
+                        () -> jooq.select(QUOTE.AMOUNT).from(QUOTE).except(prices).fetch(),
+                        () ->
+                                jooq.fetchCount(
+                                        DSL.select(QUOTE.AMOUNT).from(QUOTE).unionAll(prices)),
+                        () -> quotes.count(QUOTE.AMOUNT.in(prices)));
+
+        assertThat(mixed)
+                .allSatisfy(
+                        it -> assertThatThrownBy(it::run).hasMessageContaining("different forms"));
+        assertThat(jooq.select(QUOTE.PRICE).from(QUOTE).union(prices).orderBy(1).fetch(QUOTE.PRICE))
+                .map(String::valueOf)
+                .containsExactly("-0.40", "19.99", "100.00");
+        assertThat(
+                        jooq.select(QUOTE.AMOUNT)
+                                .from(QUOTE)
+                                .where(DSL.exists(prices).and(QUOTE.PRICE.in(prices)))
+                                .fetch())
+                .hasSize(3);
+        var named = DSL.name("prices").as(prices);
+        assertThat(jooq.with(named).select(QUOTE.AMOUNT).from(QUOTE, named).fetch()).hasSize(9);
+    }
+
+    @Test
+    void anOrderThatTheConverterChangesIsRefused() {
+        Tables.update(database, Rating.class);
+        var ratings = RatingDao.of(database);
+        ratings.insertAll(List.of(new Rating(1, 9, "ab"), new Rating(2, 10, "ba")));
+        var jooq = database.jooq();
+        List<Runnable> sorted =
+                List.of(
+                        () -> ratings.select(allRows(), RATING.POINTS),
+                        () -> ratings.select(RATING.ID.gt(0L), RATING.AUTHOR.desc()),
+                        () -> ratings.pageAfter(allRows(), "", 1, RATING.POINTS),
+                        () -> ratings.count(RATING.POINTS.gt(9)),
+                        () -> ratings.count(RATING.POINTS.between(9, 10)),
+                        () -> jooq.select(DSL.max(RATING.AUTHOR)).from(RATING).fetch(),
+                        () -> jooq.selectFrom(RATING).orderBy(RATING.POINTS).fetch());
+
+        assertThat(sorted)
+                .allSatisfy(
+                        it ->
+                                assertThatThrownBy(it::run)
+                                        .hasMessageContaining("changes the order"));
+        assertThat(ratings.count(RATING.POINTS.eq(9).and(RATING.AUTHOR.in("ab")))).isOne();
+        assertThat(ratings.select(allRows(), RATING.POINTS.coerce(String.class))).hasSize(2);
+        var authors = jooq.select(RATING.AUTHOR).from(RATING).groupBy(RATING.AUTHOR);
+        assertThat(database.page(authors, Page.of(1, 5), String.class).total()).isEqualTo(2);
+    }
+
+    @Test
+    void earlierDefaultsRefuseAFactorThatTheConverterWouldChange() {
+        try (var earlier = Databases.withDefaults("0.5.0", url)) {
+            var tenth = new BigDecimal("0.9");
+            for (var price :
+                    List.of(
+                            QUOTE.PRICE.mul(new BigDecimal("0.02")),
+                            QUOTE.PRICE.mul(tenth),
+                            QUOTE.PRICE.div(tenth))) {
+                var update =
+                        QuoteDao.of(earlier).updating().set(QUOTE.PRICE, price).where(allRows());
+                assertThatThrownBy(update::execute).hasMessageContaining("coerce");
+            }
+            assertThatThrownBy(() -> QUOTE.PRICE.mul(0.9)).hasMessageContaining("coerce");
+            assertThat(quotes.get(1L)).contains(ROWS.getFirst());
+        }
     }
 
     @Test

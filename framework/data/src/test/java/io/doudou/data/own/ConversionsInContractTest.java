@@ -6,6 +6,8 @@ import io.doudou.contract.Changes;
 import io.doudou.contract.Contract;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
 import java.time.LocalDate;
@@ -43,6 +45,15 @@ class ConversionsInContractTest {
         assertThat(contract("0.5.0", CONVERT, CODES).text()).doesNotContain("converter:", "codes:");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.5.0, WARNING", "0.6.0, ERROR"})
+    void aCodeThatTheContractCannotSeeIsReported(String defaults, String kind) {
+        assertThat(compile(defaults, "long", CODES + ", LOST(3, \"l\".strip())").problems())
+                .singleElement()
+                .asString()
+                .contains(kind, "code of Stage.LOST");
+    }
+
     private static String breaks(Contract released, Contract now) {
         return String.join(
                 " ",
@@ -53,6 +64,12 @@ class ConversionsInContractTest {
 
     private static Contract contract(String defaults, String price, String constants)
             throws IOException {
+        var sources = compile(defaults, price, constants);
+        assertThat(sources.problems()).isEmpty();
+        return Contract.parse(sources.resource(Contract.FOLDER + "shop.Offer"));
+    }
+
+    private static Sources compile(String defaults, String price, String constants) {
         var source =
                 """
                 @Table public record Offer(@Id long id, %s price, Stage stage, io.doudou.data.own.Shirt.Size size) {
@@ -61,13 +78,7 @@ class ConversionsInContractTest {
                         Stage(long days, String text) { code = text; } } }
                 """
                         .formatted(price, constants);
-        var sources =
-                Sources.compile(
-                        false,
-                        Map.of("shop.Offer", source),
-                        "-Adoudou.defaults=" + defaults,
-                        "-proc:only");
-        assertThat(sources.problems()).isEmpty();
-        return Contract.parse(sources.resource(Contract.FOLDER + "shop.Offer"));
+        return Sources.compile(
+                false, Map.of("shop.Offer", source), "-Adoudou.defaults=" + defaults, "-proc:only");
     }
 }

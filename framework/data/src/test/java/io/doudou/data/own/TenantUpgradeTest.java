@@ -130,6 +130,105 @@ class TenantUpgradeTest {
     }
 
     @Test
+    void aFirstTenantIsABreakAndTheAdviceForItsColumnFits() throws Exception {
+        var customer =
+                Map.of(
+                        "saas.Customer",
+                        "@Table public record Customer(@Id @GeneratedValue long id) {}");
+        var before = Sources.compile(false, customer, "-Adoudou.defaults=0.6.0", "-proc:only");
+
+        assertThat(Changes.of(contract(before), contract(NEW), LocalDate.EPOCH).refused())
+                .anyMatch(it -> it.refusal().contains("got a @TenantId"));
+        try (var connection = DriverManager.getConnection(Databases.create(Dialect.H2))) {
+            Jdbc.execute(connection, "create table customer (id bigint primary key)");
+            var planner = new Planner(Catalog.of(connection), new Planner.Terms(true, Map.of()));
+            assertThat(planner.proposeMigration(descriptions(NEW)).obstacles())
+                    .singleElement()
+                    .asString()
+                    .contains("gives each row its tenant");
+        }
+    }
+
+    @Test
+    void aTableOfAnotherModuleMustSayWhetherItHasTenants() throws Exception {
+        var other =
+                Sources.compile(
+                        false,
+                        Map.of(
+                                "other.Forgotten", "@Table public record Forgotten(@Id long id) {}",
+                                "other.Country",
+                                        "@Shared @Table public record Country(@Id long id) {}"),
+                        "-Adoudou.defaults=0.5.0");
+        var forgotten = other.type("other.ForgottenDao");
+        var customers = NEW.type("saas.CustomerDao");
+        var url = Databases.create(Dialect.H2);
+        for (var daos : List.of(List.of(forgotten, customers), List.of(customers, forgotten))) {
+            try (var database = Database.at(url)) {
+                Sources.call(other.type("other.CountryDao"), "of", database);
+                Sources.call(daos.getFirst(), "of", database);
+                assertThatThrownBy(() -> Sources.call(daos.getLast(), "of", database))
+                        .hasMessageContaining("would see the rows of other.Forgotten");
+            }
+        }
+        try (var log = new LogLines("io.doudou.data");
+                var earlier = Databases.withDefaults("0.5.0", url);
+                var database = Database.at(url)) {
+            Sources.call(customers, "of", database);
+            database.unchecked(() -> Sources.call(forgotten, "of", database));
+            Sources.call(customers, "of", earlier);
+            Sources.call(forgotten, "of", earlier);
+            assertThat(log.with("rows of other.Forgotten")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aSecondStartOnH2FindsTheKeysOfTheFirst() throws Exception {
+        var url = Databases.create(Dialect.H2);
+        try (var database = Database.at(url)) {
+            Tables.update(database, descriptions(NEW));
+        }
+
+        assertThat(plan(url)).isEmpty();
+    }
+
+    @Tag("system")
+    @ParameterizedTest
+    @EnumSource
+    void theColumnOfTheTenantCanBeWidened(Dialect dialect) throws Exception {
+        var wider = new ArrayList<byte[]>();
+        for (var record : RECORDS) {
+            var json = NEW.resource("saas/" + record + RecordDescription.SUFFIX);
+            wider.add(
+                    json.replaceAll("(\"tenant\": true,\\s*\"length\":) 255", "$1 300")
+                            .getBytes(UTF_8));
+        }
+        var url = Databases.forTenants(dialect);
+        try (var database = Database.at(url);
+                var connection = DriverManager.getConnection(url)) {
+            Tables.update(database, descriptions(NEW));
+            insert(database, ACME, "Customer", 0L, "");
+            var planner = new Planner(Catalog.of(connection), new Planner.Terms(true, Map.of()));
+            if (dialect == Dialect.MARIADB) {
+                assertThat(planner.propose(RecordDescription.parseAll(wider)).obstacles())
+                        .anyMatch(it -> it.contains("invoice_meter_tenant_fkey of invoice"));
+                Jdbc.execute(
+                        connection,
+                        "alter table invoice drop foreign key invoice_meter_tenant_fkey, drop"
+                                + " foreign key invoice_customer_id_tenant_fkey");
+            }
+            var steps = planner.propose(RecordDescription.parseAll(wider)).steps();
+            for (var step : steps) {
+                step.apply(connection, _ -> {});
+            }
+
+            assertThat(steps).isNotEmpty();
+            assertThat(planner.propose(RecordDescription.parseAll(wider)).steps()).isEmpty();
+            assertThat(Tenant.ALL.call(() -> database.jooq().fetch("select * from customer")))
+                    .hasSize(1);
+        }
+    }
+
+    @Test
     void withoutRowSecurityTheMigrationToTenantsWarnsOfEarlierVersions() throws Exception {
         try (var connection = DriverManager.getConnection(Databases.create(Dialect.H2))) {
             Jdbc.execute(

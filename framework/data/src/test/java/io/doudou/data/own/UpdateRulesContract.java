@@ -11,7 +11,11 @@ import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
 import io.doudou.data.StaleRow;
+import io.doudou.data.StatementRefused;
 import io.doudou.data.ValueRefused;
+import io.doudou.data.children.Order;
+import io.doudou.data.children.OrderDao;
+import io.doudou.data.children.OrderLinesTable;
 import io.doudou.data.schema.Tables;
 import io.doudou.testkit.LogLines;
 
@@ -29,6 +33,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.IntFunction;
 
 /** The rules of a table hold in the statements of jOOQ. */
 abstract class UpdateRulesContract {
@@ -164,6 +169,67 @@ abstract class UpdateRulesContract {
                                 .where(STOCK.UNITS.gt(-1))
                                 .execute())
                 .isOne();
+    }
+
+    /** Each inserts a row whose id and units are its argument. */
+    private List<IntConsumer> inserts() {
+        var columns = List.of(STOCK.ID, STOCK.UNITS, STOCK.TAGS, STOCK.SIZES, STOCK.VERSION);
+        IntFunction<List<?>> row = id -> List.of((long) id, id, first.tags(), first.sizes(), 0);
+        return List.of(
+                id -> jooq.insertInto(STOCK, columns).values(row.apply(id)).execute(),
+                id ->
+                        jooq.insertInto(STOCK, columns)
+                                .values(row.apply(100))
+                                .values(row.apply(id))
+                                .execute(),
+                id ->
+                        jooq.insertInto(STOCK)
+                                .set(STOCK.ID, (long) id)
+                                .set(STOCK.UNITS, id)
+                                .set(STOCK.TAGS, first.tags())
+                                .set(STOCK.SIZES, first.sizes())
+                                .set(STOCK.VERSION, 0)
+                                .onDuplicateKeyIgnore()
+                                .execute(),
+                id ->
+                        jooq.batch(jooq.insertInto(STOCK, columns).values(row.apply(0)))
+                                .bind(row.apply(id).toArray())
+                                .execute());
+    }
+
+    @Test
+    void eachInsertFillsTheAuditColumnsAndKeepsTheConstraints() {
+        int count = 1;
+        for (var insert : inserts()) {
+            int id = ++count;
+            now = now.plusSeconds(1);
+            assertThatThrownBy(() -> insert.accept(-5)).isInstanceOf(ValueRefused.class);
+            Caller.named("o'\\" + id).run(() -> insert.accept(id));
+
+            assertThat(stocks.get((long) id))
+                    .contains(new Stock(id, id, first.tags(), first.sizes(), 0, now, "o'\\" + id));
+        }
+        var copy = jooq.insertInto(STOCK, STOCK.ID).select(DSL.select(DSL.val(9L)));
+        assertThatThrownBy(copy::execute).hasMessageContaining("cannot fill the audit column");
+    }
+
+    @Test
+    void aWriteToChildrenMustSayThatItRaisesTheVersionOfTheirOwner() {
+        Tables.update(database, Order.class);
+        var order =
+                OrderDao.of(database)
+                        .insert(new Order(0, "ada", List.of(new Order.Line(0, "tea", 1)), 0));
+        var lines = OrderLinesTable.ORDER_LINES;
+        var raise = jooq.update(lines).set(lines.QUANTITY, 2).where(Conditions.allRows());
+        var delete = jooq.deleteFrom(lines).where(Conditions.allRows());
+
+        for (var write : List.of(raise, delete, jooq.insertInto(lines).set(lines.QUANTITY, 2))) {
+            assertThatThrownBy(write::execute)
+                    .isInstanceOf(StatementRefused.class)
+                    .hasMessageContaining("skip the version of t_order");
+        }
+        assertThat(OrderDao.of(database).get(order.id())).contains(order);
+        assertThat(database.unchecked(() -> raise.execute())).isOne();
     }
 
     @Test

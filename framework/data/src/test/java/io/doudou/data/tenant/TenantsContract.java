@@ -221,6 +221,24 @@ abstract class TenantsContract {
 
     @SuppressWarnings("deprecation") // seekBefore
     @Test
+    void aSeekKeepsItsDirection() {
+        var jooq = database.jooq();
+        for (long id = 1; id <= 8; id++) {
+            var note = Note.of(id, "c" + id, "text");
+            (id % 2 == 0 ? ACME : OTHER).run(() -> notes.insert(note));
+        }
+        var own = NOTE.ID.mod(2).eq(0L);
+        var byHand = jooq.select(NOTE.ID).from(NOTE).where(own).orderBy(NOTE.ID).seekBefore(7L);
+        var before = jooq.select(NOTE.ID).from(NOTE).orderBy(NOTE.ID).seekBefore(7L).limit(2);
+        var after = jooq.select(NOTE.ID).from(NOTE).orderBy(NOTE.ID).seek(5L).limit(2);
+
+        assertThat(ACME.call(() -> before.fetch(NOTE.ID)))
+                .hasSize(2)
+                .isEqualTo(Tenant.ALL.call(() -> byHand.limit(2).fetch(NOTE.ID)));
+        assertThat(ACME.call(() -> after.fetch(NOTE.ID))).containsExactly(6L, 8L);
+    }
+
+    @Test
     void whatJooqCannotLimitIsRejected() {
         var jooq = database.jooq();
         var alias = NOTE.as("n");
@@ -230,7 +248,6 @@ abstract class TenantsContract {
                         jooq.insertInto(NOTE).set(NOTE.ID, 2L),
                         jooq.insertInto(alias).set(alias.ID, 2L),
                         jooq.truncate(NOTE),
-                        jooq.selectFrom(NOTE).orderBy(NOTE.ID).seekBefore(1L).limit(1),
                         jooq.update(NOTE).set(NOTE.TENANT, "ACME").where(allRows()),
                         jooq.update(NOTE)
                                 .set(DSL.field(DSL.name("tenant")), "ACME")

@@ -71,6 +71,7 @@ class RowCopyTest {
         try (var server = DatabaseServer.postgres()) {
             check(_ -> server.newDatabase());
             refusesToRoundOrToMissRows(server);
+            theRoleOfTheProjectsServerCopiesAllTenants(server);
         }
     }
 
@@ -94,6 +95,25 @@ class RowCopyTest {
                     "alter table bill enable row level security; create role clerk; grant select on"
                             + " bill, line to clerk; set role clerk");
             assertThatThrownBy(() -> copy(from, to)).hasMessageContaining("row-level security");
+        }
+    }
+
+    private static void theRoleOfTheProjectsServerCopiesAllTenants(DatabaseServer server)
+            throws SQLException {
+        server.execute("create role doudou login in role postgres");
+        try (var from = withTables(server.newDatabase().replace("user=postgres", "user=doudou"));
+                var to = withTables(server.newDatabase().replace("user=postgres", "user=doudou"))) {
+            execute(from, "insert into bill (note) values ('acme'), ('bolt')");
+            for (var each : List.of(from, to)) {
+                execute(
+                        each,
+                        "alter table bill enable row level security, force row level security");
+            }
+            assertThat(texts(from, "select note from bill")).isEmpty();
+
+            assertThat(copy(from, to)).isEqualTo(2);
+            execute(to, "set role postgres");
+            assertThat(texts(to, "select note from bill")).containsExactly("acme", "bolt");
         }
     }
 

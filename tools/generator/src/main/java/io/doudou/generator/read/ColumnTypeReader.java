@@ -191,10 +191,21 @@ record ColumnTypeReader(
                                 new Wrapper.ByConstant(
                                         field,
                                         field.isEmpty() ? positions(type) : List.of(),
-                                        field.isEmpty()
-                                                ? Map.of()
-                                                : context.sources().codes(type, field)),
+                                        field.isEmpty() ? Map.of() : codes(type, field)),
                                 List.of()));
+    }
+
+    private Map<String, String> codes(TypeElement type, String field) {
+        var codes = context.sources().codes(type, field);
+        var unread = positions(type).stream().filter(it -> !codes.containsKey(it)).findFirst();
+        if (unread.isPresent() && context.sources().showsCodes()) {
+            context.report(
+                    StricterRule.RULES_IN_STATEMENTS,
+                    here,
+                    "the contract cannot see the code of %s.%s, so a change of it would go unnoticed: pass a literal to the enum's one constructor, which assigns it to %s, or use @Convert"
+                            .formatted(type.getSimpleName(), unread.get(), field));
+        }
+        return codes;
     }
 
     private static List<String> positions(TypeElement type) {

@@ -83,6 +83,8 @@ record EnumCodes(TypeElement type, String field) {
                     when literal.getValue() instanceof String
                             || literal.getValue() instanceof Integer ->
                     Optional.of(literal.getValue().toString());
+            case LiteralTree literal when literal.getValue() instanceof Character letter ->
+                    Optional.of(String.valueOf((int) letter));
             default -> Optional.empty();
         };
     }

@@ -102,6 +102,11 @@ public final class SourceFiles {
         }
     }
 
+    /** Whether {@link #codes} can read any. */
+    boolean showsCodes() {
+        return comments.syntaxTrees() != null;
+    }
+
     /** Eclipse loses the names in the class file of a method that has an annotation. */
     List<String> parameterNames(ExecutableElement method) {
         var own = method.getParameters().stream().map(it -> it.getSimpleName().toString()).toList();

@@ -1,0 +1,153 @@
+package io.doudou.data;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.doudou.call.CallScope;
+import io.doudou.call.Tenant;
+import io.doudou.data.schema.RecordDescription;
+import io.doudou.data.sql.Jdbc;
+import io.doudou.release.CompiledDefaults;
+import io.doudou.release.ResourceFolder;
+import io.doudou.release.UnsharedResource;
+
+import org.jspecify.annotations.Nullable;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
+/**
+ * Finds the tables with tenants that SQL meets before their DAO exists. The class path declares
+ * them, but may also have those of other databases, so a table counts once it is seen to have its
+ * tenant's column. Thread-safe.
+ */
+final class DeclaredTenants {
+
+    private final ClassLoader loader =
+            Objects.requireNonNullElse(
+                    Thread.currentThread().getContextClassLoader(),
+                    DeclaredTenants.class.getClassLoader());
+
+    private final Dialect dialect;
+    private volatile @Nullable Set<Declared> unseen;
+    private volatile boolean hasLooked;
+
+    private record Declared(String table, String bareName, String column) {}
+
+    DeclaredTenants(Dialect dialect) {
+        this.dialect = dialect;
+    }
+
+    /** Whether no further table can be found. */
+    boolean isDone() {
+        return unseen().isEmpty();
+    }
+
+    /** The first SQL of a tenant or a request may reach a table through a view or a procedure. */
+    boolean isDue(Set<String> names) {
+        return !isDone()
+                && (unseen().stream().anyMatch(it -> names.contains(it.bareName()))
+                        || (!hasLooked
+                                && (Tenant.find().isPresent()
+                                        || !CallScope.current().requestId().isEmpty())));
+    }
+
+    /** Asks the catalog. A table that is missing may still be created. */
+    void look(Connection connection, Consumer<String> found) throws SQLException {
+        for (var each : unseen()) {
+            var columns = columns(connection, each);
+            if (columns.stream().anyMatch(each.column()::equalsIgnoreCase)) {
+                found.accept(each.table());
+            }
+            if (!columns.isEmpty()) {
+                unseen().remove(each);
+            }
+        }
+        hasLooked = true;
+    }
+
+    private List<String> columns(Connection connection, Declared of) throws SQLException {
+        int dot = of.table().lastIndexOf('.');
+        var schema = of.table().substring(0, Math.max(0, dot)).toLowerCase(Locale.ROOT);
+        return switch (dialect) {
+            case POSTGRES ->
+                    Jdbc.query(
+                            connection,
+                            "select attname from pg_attribute join pg_class c on c.oid = attrelid"
+                                    + " join pg_namespace n on n.oid = relnamespace where"
+                                    + " lower(relname) = ? and (lower(nspname) = ? or ? = '' and"
+                                    + " pg_table_is_visible(c.oid))",
+                            row -> row.getString(1),
+                            of.bareName(),
+                            schema,
+                            schema);
+            case SQLITE ->
+                    Jdbc.query(
+                            connection,
+                            "select name from pragma_table_info(?)",
+                            row -> row.getString(1),
+                            of.bareName());
+            case H2, MARIADB, MYSQL ->
+                    Jdbc.query(
+                            connection,
+                            "select column_name from information_schema.columns where"
+                                    + " lower(table_name) = ? and lower(table_schema) ="
+                                    + " lower(coalesce(nullif(?, ''), %s))"
+                                            .formatted(
+                                                    dialect.isMySql()
+                                                            ? "database()"
+                                                            : "current_schema"),
+                            row -> row.getString(1),
+                            of.bareName(),
+                            schema);
+        };
+    }
+
+    private Set<Declared> unseen() {
+        var known = unseen;
+        return known != null ? known : read();
+    }
+
+    private synchronized Set<Declared> read() {
+        var all = unseen;
+        if (all == null) {
+            all = ConcurrentHashMap.newKeySet();
+            try {
+                for (var type : new ResourceFolder(CompiledDefaults.TYPES).names(loader)) {
+                    for (var table : tablesOf(type)) {
+                        var tenant = table.tenant();
+                        if (tenant.isPresent()) {
+                            var bareName = TenantExposure.bare(table.name());
+                            all.add(new Declared(table.name(), bareName, tenant.get().name()));
+                        }
+                    }
+                }
+            } catch (IOException unreadable) {
+                throw new UncheckedIOException("cannot read the program's tables", unreadable);
+            }
+            unseen = all;
+        }
+        return all;
+    }
+
+    /** Some builds delete the class of a removed record, but not its resources. */
+    private List<RecordDescription> tablesOf(String type) throws IOException {
+        var path = type.replace('.', '/');
+        // The description of a nested record has only its simple name.
+        var description = path.replaceFirst("[^/]*\\$", "") + RecordDescription.SUFFIX;
+        try (var in = UnsharedResource.open(loader, description)) {
+            var json = in == null ? new byte[0] : in.readAllBytes();
+            return new String(json, UTF_8).contains("\"tenant\":")
+                            && loader.getResource(path + ".class") != null
+                    ? RecordDescription.parseAll(List.of(json))
+                    : List.of();
+        }
+    }
+}

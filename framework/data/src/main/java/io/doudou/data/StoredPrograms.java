@@ -1,0 +1,90 @@
+package io.doudou.data;
+
+import io.doudou.data.sql.Jdbc;
+
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/** Reads the views, routines and triggers of a database that has no row security. */
+record StoredPrograms(Connection connection, Dialect dialect) {
+
+    private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_$]+");
+    private static final Pattern CALL = Pattern.compile("([\\p{L}\\p{N}_$]++)[\"`]?\\s*\\(");
+
+    /**
+     * @param name in lower case
+     * @param text empty if the user may not see it
+     */
+    record Program(String name, String text) {
+
+        /** Also in a string, which the program may run as SQL. */
+        boolean mentions(Collection<String> names) {
+            return WORD.matcher(text)
+                    .results()
+                    .anyMatch(it -> names.contains(it.group().toLowerCase(Locale.ROOT)));
+        }
+    }
+
+    /** The words of this SQL that may be functions which it calls, in lower case. */
+    static List<String> calledIn(String sql) {
+        return CALL.matcher(sql).results().map(it -> it.group(1).toLowerCase(Locale.ROOT)).toList();
+    }
+
+    List<Program> views() throws SQLException {
+        return read(
+                dialect == Dialect.SQLITE
+                        ? "select name, sql from sqlite_master where type = 'view'"
+                        : "select table_name, view_definition from information_schema.views where "
+                                + (dialect.isMySql()
+                                        ? "table_schema = database()"
+                                        : "view_definition is not null"));
+    }
+
+    /** Procedures and functions. H2 has the source of those that are not compiled classes. */
+    List<Program> routines() throws SQLException {
+        return dialect == Dialect.SQLITE
+                ? List.of()
+                : read(
+                        "select routine_name, routine_definition from information_schema.routines"
+                                + " where "
+                                + (dialect.isMySql()
+                                        ? "routine_schema = database()"
+                                        : "routine_definition is not null"));
+    }
+
+    /** Their bodies. Those of H2 are Java, and PostgreSQL applies its policies to them. */
+    List<Program> triggers() throws SQLException {
+        return switch (dialect) {
+            case H2, POSTGRES -> List.of();
+            case MARIADB, MYSQL ->
+                    read(
+                            "select trigger_name, action_statement from information_schema.triggers"
+                                    + " where trigger_schema = database()");
+            case SQLITE ->
+                    read("select name, sql from sqlite_master where type = 'trigger'").stream()
+                            .map(
+                                    it ->
+                                            new Program(
+                                                    it.name(),
+                                                    it.text()
+                                                            .replaceFirst(
+                                                                    "(?is)^.*?\\bbegin\\b", "")))
+                            .toList();
+        };
+    }
+
+    private List<Program> read(String query) throws SQLException {
+        return Jdbc.query(
+                connection,
+                query,
+                row ->
+                        new Program(
+                                TenantExposure.bare(row.getString(1)),
+                                Objects.requireNonNullElse(row.getString(2), "")));
+    }
+}
