@@ -28,7 +28,6 @@ final class PlainStatements {
 
     private final TableSql table;
     private final Dialect dialect;
-    private final Field<?>[] fields;
     private final @Nullable JoinedQueries tree;
     private final IdentityHashMap<Field<?>, Integer> columns = new IdentityHashMap<>();
     private final Map<String, PlainSql> cache = new ConcurrentHashMap<>();
@@ -46,7 +45,6 @@ final class PlainStatements {
     PlainStatements(
             TableSql table, Dialect dialect, Field<?>[] fields, @Nullable JoinedQueries tree) {
         this.tree = tree;
-        this.fields = fields;
         this.table = table;
         this.dialect = dialect;
         for (int i = 0; i < fields.length; i++) {
