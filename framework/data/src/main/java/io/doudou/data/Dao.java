@@ -84,7 +84,7 @@ public abstract class Dao<R, K> {
             statements.connections().tenants().add(table);
             statements.tablesWithTenants().putIfAbsent(table, this::table);
         } else {
-            statements.connections().tenants().addWithoutTenants(this);
+            statements.connections().tenants().addDaoWithoutTenants(getClass());
         }
         statements.connections().tenants().requireDeclarations();
         database.tables().add(table, List.of(columns));

@@ -4,8 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.call.CallScope;
 import io.doudou.call.Tenant;
-import io.doudou.data.schema.RecordDescription;
+import io.doudou.codec.JsonCodec;
+import io.doudou.codec.JsonReader;
 import io.doudou.data.sql.Jdbc;
+import io.doudou.fault.Problems;
 import io.doudou.release.CompiledDefaults;
 import io.doudou.release.ResourceFolder;
 import io.doudou.release.UnsharedResource;
@@ -18,10 +20,12 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Finds the tables with tenants that SQL meets before their DAO exists. The class path declares
@@ -121,13 +125,7 @@ final class DeclaredTenants {
             all = ConcurrentHashMap.newKeySet();
             try {
                 for (var type : new ResourceFolder(CompiledDefaults.TYPES).names(loader)) {
-                    for (var table : tablesOf(type)) {
-                        var tenant = table.tenant();
-                        if (tenant.isPresent()) {
-                            var bareName = TenantExposure.bare(table.name());
-                            all.add(new Declared(table.name(), bareName, tenant.get().name()));
-                        }
-                    }
+                    all.addAll(tablesOf(type));
                 }
             } catch (IOException unreadable) {
                 throw new UncheckedIOException("cannot read the program's tables", unreadable);
@@ -138,16 +136,46 @@ final class DeclaredTenants {
     }
 
     /** Some builds delete the class of a removed record, but not its resources. */
-    private List<RecordDescription> tablesOf(String type) throws IOException {
+    private List<Declared> tablesOf(String type) throws IOException {
         var path = type.replace('.', '/');
         // The description of a nested record has only its simple name.
-        var description = path.replaceFirst("[^/]*\\$", "") + RecordDescription.SUFFIX;
+        var description = path.replaceFirst("[^/]*\\$", "") + ".table.json";
         try (var in = UnsharedResource.open(loader, description)) {
             var json = in == null ? new byte[0] : in.readAllBytes();
-            return new String(json, UTF_8).contains("\"tenant\":")
-                            && loader.getResource(path + ".class") != null
-                    ? RecordDescription.parseAll(List.of(json))
-                    : List.of();
+            if (!new String(json, UTF_8).contains("\"tenant\":")
+                    || loader.getResource(path + ".class") == null) {
+                return List.of();
+            }
+            JsonCodec.Read<List<Declared>> tables = reader -> withChildren(reader.any()).toList();
+            var problems = new Problems();
+            var found = JsonReader.read(json, description, tables, problems);
+            if (problems.count() > 0) {
+                throw new IOException(description + " is no JSON: compile its record again");
+            }
+            return found;
         }
+    }
+
+    private static Stream<Declared> withChildren(@Nullable Object description) {
+        if (!(description instanceof Map<?, ?> table)) {
+            return Stream.empty();
+        }
+        var name = String.valueOf(table.get("name"));
+        return Stream.concat(
+                objects(table.get("columns"))
+                        .filter(it -> it.containsKey("tenant"))
+                        .map(
+                                it ->
+                                        new Declared(
+                                                name,
+                                                TenantExposure.bare(name),
+                                                String.valueOf(it.get("name")))),
+                objects(table.get("children")).flatMap(DeclaredTenants::withChildren));
+    }
+
+    private static Stream<Map<?, ?>> objects(@Nullable Object array) {
+        return array instanceof List<?> all
+                ? all.stream().<Map<?, ?>>map(it -> (Map<?, ?>) it)
+                : Stream.empty();
     }
 }

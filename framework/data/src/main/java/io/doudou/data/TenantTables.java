@@ -70,13 +70,13 @@ final class TenantTables implements TenantCaches {
         }
     }
 
-    /** A DAO that is created in {@link #unchecked} is one of a shared table. */
-    void addWithoutTenants(Dao<?, ?> dao) {
-        undeclared.add(dao.getClass(), isUnchecked());
+    /** Notes the DAO of a record without tenants. In {@link #unchecked}, it counts as shared. */
+    void addDaoWithoutTenants(Class<?> dao) {
+        undeclared.add(dao, isUnchecked());
     }
 
-    void addWithoutTenants(RecordTable<?> table) {
-        undeclared.add(table.getClass(), false);
+    void addTableWithoutTenants(Class<?> table) {
+        undeclared.add(table, false);
     }
 
     /** Refuses a record in use that does not say whether it has tenants, once another has them. */

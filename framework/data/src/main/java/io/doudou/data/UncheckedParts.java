@@ -47,7 +47,7 @@ record UncheckedParts(TenantTables tables, Dialect dialect, TenantTables.Catalog
         if (table.tenant() != null) {
             tables.add(String.join(".", table.unaliased().getQualifiedName().getName()));
         } else {
-            tables.addWithoutTenants(table);
+            tables.addTableWithoutTenants(table.getClass());
         }
         tables.requireDeclarations();
     }
