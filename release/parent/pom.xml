@@ -34,6 +34,7 @@
     <!-- Further JVM flags for tests, beside those that plugins such as JaCoCo put into argLine. -->
     <doudou.test.flags />
     <argLine />
+    <surefire.failIfNoSpecifiedTests>true</surefire.failIfNoSpecifiedTests>
   </properties>
 
   <dependencyManagement>
@@ -368,6 +369,43 @@
       <properties>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
       </properties>
+    </profile>
+    <!--
+      In the folder of a system's service, it also reaches the services that the tests start. They lie outside of that folder,
+      so the pattern does not match, and leaves a value that is not "true".
+    -->
+    <profile>
+      <id>doudou-one-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <?m2e ignore?>
+                <id>module-of-the-test</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>regex-property</goal>
+                </goals>
+                <configuration>
+                  <name>surefire.failIfNoSpecifiedTests</name>
+                  <value>${surefire.failIfNoSpecifiedTests}|${maven.multiModuleProjectDirectory}|${project.basedir}</value>
+                  <regex>(?i)^(\w+)\|(.+)\|\2([/\\].*)?$</regex>
+                  <replacement>$1</replacement>
+                  <failIfNoMatch>false</failIfNoMatch>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <!--
       Maven also keeps the copy of a removed migration, such as that of another branch. So each build copies them anew.

@@ -64,11 +64,20 @@ record PublicDescription(
                 .put("name", interfaces.getFirst().service())
                 .put("root", root)
                 .put("ignoresOutsideMetadata", true)
+                .putIfNotEmpty("ownErrors", withOwnErrors(interfaces))
                 .put("protocols", Json.texts(protocols))
                 .put("routes", routes)
                 .putIfNotEmpty("tools", tools(interfaces.getFirst().service()))
                 .put("documents", documents(interfaces, ".openapi.json"))
                 .put("documents31", documents(interfaces, ".openapi31.json"));
+    }
+
+    /** The interfaces with {@code @Errors}, so that a gateway can tell that it lacks their form. */
+    private static List<Json> withOwnErrors(List<Routes> interfaces) {
+        return interfaces.stream()
+                .filter(it -> it.errors().isPresent())
+                .<Json>map(it -> new Json.Text(it.contract().getSimpleName()))
+                .toList();
     }
 
     private List<Json> tools(String service) {

@@ -16,6 +16,11 @@ public interface TestDatabases {
     /** Returns the JDBC URL of a new, empty database. */
     String create();
 
+    /** The same with the defaults of a usual server, where those of this one differ. */
+    default String createAsInProduction() {
+        return create();
+    }
+
     /** Deletes a database that {@link #create} has returned. */
     void drop(String url);
 }

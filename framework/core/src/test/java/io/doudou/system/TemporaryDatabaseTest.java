@@ -26,6 +26,18 @@ class TemporaryDatabaseTest {
     }
 
     @Test
+    void aServiceOfASystemKeepsH2BesideTheServerOfANeighbour(@TempDir Path system)
+            throws IOException {
+        var orders = Files.createDirectories(system.resolve("orders/.mvn")).getParent();
+        Files.writeString(orders.resolve(".env.example"), "GDD_DB_URL=");
+        assertThat(TemporaryDatabase.urlOfProject(orders)).isEmpty();
+
+        Files.createFile(orders.resolve(".mvn/maven.config"));
+        Files.createFile(system.resolve("pom.xml"));
+        assertThat(TemporaryDatabase.urlOfProject(orders)).isEqualTo("jdbc:h2:");
+    }
+
+    @Test
     void aMissingServerIsAFailure() {
         assertThatThrownBy(() -> TemporaryDatabase.like(LocalPostgres.URL + "shop"))
                 .hasMessageContaining("doudou add postgresql");

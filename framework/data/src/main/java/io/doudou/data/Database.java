@@ -87,6 +87,10 @@ public final class Database implements Resource {
                     new DatabaseAddress(TemporaryDatabase.create(settings).url(), "", "").forPool();
             return migrated(temporary, () -> temporary, OwnMigrations.wantedIn(settings));
         }
+        var ofOwnKind = DatabaseOfTest.ofOwnKind(settings);
+        if (ofOwnKind.isPresent()) {
+            return migrated(ofOwnKind.get(), ofOwnKind::get, settings);
+        }
         MissingAddress.warn(settings, Database.class.getClassLoader());
         Supplier<DatabaseAddress> current =
                 () -> DatabaseAddress.of(settings.withCurrentSecrets()).forPool();
@@ -105,7 +109,11 @@ public final class Database implements Resource {
                 var file = SharedH2File.keep(address)) {
             var libraries = Database.class.getClassLoader();
             var migrations = new Migrations(address, Dialect.ofUrl(address.url()), libraries);
-            own.ifPresentOrElse(module -> module.apply(migrations), migrations::apply);
+            try {
+                own.ifPresentOrElse(module -> module.apply(migrations), migrations::apply);
+            } catch (StatementRefused failure) {
+                DraftMigration.tolerate(failure, settings);
+            }
             var database = open(MAIN, address, current, settings);
             file.handTo(database.connections);
             return database;

@@ -3,10 +3,12 @@ package io.doudou.data;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
+import io.doudou.system.TemporaryDatabase;
 
 import java.lang.System.Logger.Level;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 
 /** Keeps a test away from the development database, however it starts its application. */
 final class DatabaseOfTest {
@@ -35,6 +37,15 @@ final class DatabaseOfTest {
                             + " TestSystem, or set doudou.defaults to 0.6.0 for a temporary one");
         }
         return binds;
+    }
+
+    /** The temporary database of a service in a {@code TestSystem} that needs another kind. */
+    static Optional<DatabaseAddress> ofOwnKind(Settings settings) {
+        var usual = settings.get(DatabaseOptions.URL);
+        var own = TemporaryDatabase.ofService(usual, OwnMigrations::folderOfCaller);
+        return own.equals(usual)
+                ? Optional.empty()
+                : Optional.of(new DatabaseAddress(own, "", "").forPool());
     }
 
     /** The default file, or the address in {@code .env}; not one that was chosen for the test. */

@@ -2,14 +2,18 @@ package io.doudou.data;
 
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
+import io.doudou.system.TemporaryDatabase;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -27,8 +31,20 @@ final class OwnMigrations extends ClassLoader {
                     "/(target/(test-)?classes|build/(classes/\\w+|resources)/\\w+"
                             + "|out/(production|test)/(classes|resources)|bin/(main|test))/$");
 
+    /** The same folders, or a jar beside them. */
+    private static final Pattern IN_MODULE =
+            Pattern.compile(
+                    "(file:.*?)(" + OUTPUT.pattern() + "|/(target|build/libs)/[^/]+\\.jar)");
+
     /** A program without it leaves its migrations to another tool. */
     private static final String FLYWAY = "org/flywaydb/core/Flyway.class";
+
+    private static final Set<Class<?>> OPENERS =
+            Set.of(
+                    OwnMigrations.class,
+                    Database.class,
+                    DatabaseOfTest.class,
+                    TemporaryDatabase.class);
 
     private final String module;
 
@@ -55,15 +71,24 @@ final class OwnMigrations extends ClassLoader {
                 .filter(own -> own.getResource(FLYWAY) != null);
     }
 
+    /**
+     * The folder of the module that calls {@link Database}, unless its jar has left that folder.
+     */
+    static Optional<Path> folderOfCaller() {
+        var code = caller().getProtectionDomain().getCodeSource();
+        var location = code == null ? "" : String.valueOf(code.getLocation());
+        var output = IN_MODULE.matcher(location);
+        return output.matches()
+                ? Optional.of(Path.of(URI.create(output.group(1))))
+                : Optional.empty();
+    }
+
     private static Class<?> caller() {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(
                         frames ->
                                 frames.map(StackWalker.StackFrame::getDeclaringClass)
-                                        .filter(
-                                                type ->
-                                                        type != OwnMigrations.class
-                                                                && type != Database.class)
+                                        .filter(type -> !OPENERS.contains(type))
                                         .findFirst())
                 .orElseThrow();
     }

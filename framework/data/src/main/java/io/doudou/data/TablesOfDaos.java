@@ -13,12 +13,13 @@ import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Keeps a node from becoming ready while its database lacks a table or column of its DAOs. Once all
- * were found, it asks no more: one dropped column must not take all running nodes out of service.
- * Thread-safe.
+ * Keeps a node from becoming ready while its database lacks a table or column of its DAOs. A node
+ * that was ready only warns of a later DAO, and asks for no table twice: one missing column must
+ * not take all running nodes out of service. Thread-safe.
  */
 final class TablesOfDaos {
 
+    private final Set<RequiredColumns> known = ConcurrentHashMap.newKeySet();
     private final Set<RequiredColumns> unconfirmed = ConcurrentHashMap.newKeySet();
     private final TableWarnings warnings = new TableWarnings();
     private final Settings settings;
@@ -29,9 +30,9 @@ final class TablesOfDaos {
     }
 
     void add(String table, List<Column<?>> columns) {
-        if (!hasPassed) {
-            unconfirmed.add(
-                    new RequiredColumns(table, columns.stream().map(Column::name).toList()));
+        var required = new RequiredColumns(table, columns.stream().map(Column::name).toList());
+        if (known.add(required)) {
+            unconfirmed.add(required);
         }
     }
 
@@ -39,9 +40,7 @@ final class TablesOfDaos {
      * @throws IllegalStateException with all that is missing
      */
     void require(Statements statements) {
-        if (hasPassed) {
-            return;
-        }
+        boolean refuses = !hasPassed && StricterRule.SCHEMA_AGREEMENT.binds(settings);
         var missing = new TreeSet<String>();
         for (var table : List.copyOf(unconfirmed)) {
             // Unwrapped, because logs and traces show only the statements of the program.
@@ -53,7 +52,7 @@ final class TablesOfDaos {
                                             it.unwrap(Connection.class),
                                             statements.dialect()));
             missing.addAll(ofTable);
-            if (ofTable.isEmpty()) {
+            if (ofTable.isEmpty() || !refuses) {
                 unconfirmed.remove(table);
             }
         }
@@ -62,7 +61,7 @@ final class TablesOfDaos {
                     "the database lacks %s: write a migration with \"doudou ddl migration NAME\", and start with GDD_DB_MIGRATE=true"
                             .formatted(String.join(", ", missing));
             warnings.warn(problem);
-            if (StricterRule.SCHEMA_AGREEMENT.binds(settings)) {
+            if (refuses) {
                 throw new IllegalStateException(problem);
             }
         }

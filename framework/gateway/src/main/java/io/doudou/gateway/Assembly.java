@@ -99,6 +99,7 @@ final class Assembly extends GatewayFeature {
                         parts.engine(),
                         parts.own(),
                         parts.server().dispatcher()::hasRoute,
+                        parts.hasErrorForm(),
                         new Random(),
                         parts.ticker());
         opened = new Opened(routes, login);

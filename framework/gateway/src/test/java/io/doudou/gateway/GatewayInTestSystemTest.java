@@ -6,6 +6,8 @@ import io.doudou.app.Application;
 import io.doudou.app.TestSystem;
 import io.doudou.fault.ErrorBody;
 import io.doudou.fault.Fault;
+import io.doudou.gateway.routing.GatewayRoutes;
+import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.Test;
 
@@ -36,14 +38,25 @@ class GatewayInTestSystemTest {
 
     @Test
     void theGatewayRefusesInTheFormOfTheCompany() throws Exception {
-        try (var shop =
-                TestSystem.of(
-                        GatewayInTestSystemTest::menu,
-                        app ->
-                                Gateway.on(app)
-                                        .authenticate(_ -> Optional.empty())
-                                        .serve(DoorErrorsRoutes.of(new DoorErrors() {})))) {
+        try (var log = new LogLines(GatewayRoutes.class);
+                var shop =
+                        TestSystem.of(
+                                GatewayInTestSystemTest::menu,
+                                app ->
+                                        Gateway.on(app)
+                                                .authenticate(_ -> Optional.empty())
+                                                .serve(DoorErrorsRoutes.of(new DoorErrors() {})))) {
             assertThat(get(shop.address() + "/tea")).startsWith("401 {\"error\":");
+            log.await("route added");
+            assertThat(log.with("has @Errors")).isEmpty();
+        }
+    }
+
+    @Test
+    void aGatewayWithoutThatFormSaysHowToGetIt() throws Exception {
+        try (var log = new LogLines(GatewayRoutes.class);
+                var _ = TestSystem.of(GatewayInTestSystemTest::menu, Gateway::on)) {
+            assertThat(log.await("menu has @Errors").getMessage()).contains("DoorErrorsRoutes.of");
         }
     }
 

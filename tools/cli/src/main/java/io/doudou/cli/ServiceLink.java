@@ -8,10 +8,12 @@ import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Repository;
 import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.option.SettingsFiles;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * {@code doudou add SERVICE}: lets a service of a system call another, and receive its events.
@@ -68,9 +70,24 @@ record ServiceLink(SystemFolder system, String callee) {
         }
         if (forTests) {
             libraries.add(library(system, whole, caller, callee).in("test"));
+            libraries.addAll(databaseServers());
         }
         new Addition(whole, caller, context.terminal()).add(libraries, List.of());
         showUse(context.terminal(), whole, caller, forTests);
+    }
+
+    /** The other's libraries for tests do not come with it, but its database needs their server. */
+    private List<Library> databaseServers() {
+        var url =
+                SettingsFiles.variables(system.root().resolve(callee, ".env.example"))
+                        .getOrDefault("GDD_DB_URL", "");
+        return Stream.of("postgresql", "mysql", "mariadb")
+                .filter(kind -> url.startsWith("jdbc:" + kind + ":"))
+                .map(
+                        kind ->
+                                Library.module(kind.equals("postgresql") ? "postgres" : "testkit")
+                                        .in("test"))
+                .toList();
     }
 
     private boolean hasApi() {

@@ -94,14 +94,12 @@ class DailyLoopTest {
             case EDIT -> edit(any);
             case HALF_TYPE -> {
                 project.write(files.get(any), adding("half") + "alter tab");
-                running.awaitLine("the migrations were not applied");
+                running.awaitLine("runs without a migration until you correct");
+                await(ROWS, "[1]");
                 edit(any);
             }
             case REMOVE -> removeLast();
-            case SWITCH_BRANCH -> {
-                removeLast();
-                add();
-            }
+            case SWITCH_BRANCH -> switchBranches();
             case KILL -> {
                 int printed = running.output().length();
                 var moment = random.nextBoolean() ? "doudou: changed" : "doudou: took back";
@@ -116,6 +114,81 @@ class DailyLoopTest {
             }
             case FORGET -> forget();
         }
+    }
+
+    /** Git changes the record and several migrations at once, there and back. */
+    private void switchBranches() throws Exception {
+        var mainColumns = List.copyOf(columns);
+        var mainFiles = List.copyOf(files);
+        git("init");
+        commitOn("first");
+        removeLast();
+        add();
+        add();
+        project.declare(List.of(columns.getLast()));
+        commitOn("second");
+        awaitSchema();
+
+        git("switch", "first");
+        await(COLUMNS, "[id, " + String.join(", ", mainColumns) + "]");
+        git("switch", "second");
+        awaitSchema();
+        git("switch", "first");
+        columns.clear();
+        columns.addAll(mainColumns);
+        files.clear();
+        files.addAll(mainFiles);
+    }
+
+    private void commitOn(String branch) throws Exception {
+        git("switch", "--create", branch);
+        git("add", "service/src");
+        git("-c", "user.name=Ada", "-c", "user.email=ada@example.com", "commit", "-m", branch);
+    }
+
+    private void git(String... arguments) throws Exception {
+        var command = new ArrayList<>(List.of("git"));
+        command.addAll(List.of(arguments));
+        Processes.run(new ProcessBuilder(command).directory(project.home().toFile()))
+                .successfulOutput();
+    }
+
+    @Tag("long")
+    @ParameterizedTest
+    @ValueSource(strings = {"h2", "postgresql"})
+    void aColumnBecomesAChildTableWithItsRows(String kind) throws Exception {
+        begin(kind);
+        project.declare(", @Nullable String power");
+        assertThat(project.run("ddl migration power").status()).isZero();
+        await("update note set power = 'flight'", "changed 1");
+
+        project.declare(", @Nullable Long power");
+        running.awaitLine("but its record needs bigint; run: doudou ddl migration");
+
+        FileTree.write(
+                project.source("PowerRow"),
+                "package notes.service; import jakarta.persistence.*; @Table(name = \"power\")"
+                        + " public record PowerRow(@Id int note, String name) {}");
+        project.declare("");
+        assertThat(project.run("ddl migration children --allow-drop").status()).isZero();
+        await(COLUMNS, "[id]");
+
+        var generated =
+                Files.readString(project.resources().resolve("db/migration/V3__children.sql"));
+        project.write(
+                "V3__children.sql", "create table old as select * from note; select 'unclosed");
+        running.awaitLine("runs without a migration until you correct");
+        await("select power from note", "[flight]");
+        Files.writeString(project.source("Main"), "\nclass Saved {}", StandardOpenOption.APPEND);
+        running.awaitLine("changed Main.java");
+        await("select power from note", "[flight]");
+
+        project.write(
+                "V3__children.sql",
+                "create table old as select * from note;\n"
+                        + generated
+                        + "insert into power select id, power from old;");
+        await("select name from power", "[flight]");
     }
 
     private void forget() throws Exception {

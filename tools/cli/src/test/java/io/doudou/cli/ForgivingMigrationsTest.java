@@ -24,6 +24,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -182,8 +184,16 @@ class ForgivingMigrationsTest {
         var forgotten = project.run("svc pack --no-cache");
         assertThat(forgotten.output()).contains("the column note.tag", "doudou ddl migration");
         assertThat(forgotten.status()).isOne();
+        try (var registry = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
+            var pushed = project.run("svc push -r 127.0.0.1:" + registry.getLocalPort());
+            assertThat(pushed.output()).contains("the column note.tag", "doudou ddl migration");
+            assertThat(pushed.status()).isOne();
+        }
 
         project.write("V2__half.sql", adding("tag") + "alter tab");
+        assertThat(project.run("svc pack --no-cache").status()).isOne();
+
+        project.write("V2__half.sql", adding("tag") + "alter table note add column more integ");
         assertThat(project.run("svc pack --no-cache").status()).isOne();
 
         project.remove("V2__half.sql");
@@ -191,6 +201,100 @@ class ForgivingMigrationsTest {
         var packed = project.run("svc pack --no-cache");
         assertThat(packed.status()).as(packed.output()).isZero();
         assertThat(packed.output()).doesNotContain("migration");
+    }
+
+    @Test
+    void aChangedTypeIsNotPackedWithoutItsMigration() throws Exception {
+        create("h2");
+        project.remove("V1__first.sql");
+        project.declare(", int stock, String title");
+        assertThat(project.run("ddl migration first").status()).isZero();
+
+        project.declare(", long stock, @Nullable String title");
+        var forgotten = project.run("svc pack --no-cache");
+        assertThat(forgotten.output())
+                .contains(
+                        "note.stock is integer, but its record needs bigint",
+                        "note.title forbids null",
+                        "doudou ddl migration");
+        assertThat(forgotten.status()).isOne();
+
+        // The migration may ship one version before the record.
+        assertThat(project.run("ddl migration wider").status()).isZero();
+        project.declare(", int stock, String title");
+        assertThat(project.run("svc contract --accept note.stock note.title").status()).isZero();
+        var packed = project.run("svc pack --no-cache");
+        assertThat(packed.status()).as(packed.output()).isZero();
+        assertThat(packed.output()).contains("note.title allows null").doesNotContain("note.stock");
+    }
+
+    @Test
+    void rowsThatAreWrittenBesideADraftStayOnPostgres() throws Exception {
+        create("postgresql");
+        project.write("V2__tag.sql", "alter tab");
+        assertThatThrownBy(this::start).isInstanceOf(StatementRefused.class);
+        sql("insert into note values (1)");
+
+        project.write("V2__tag.sql", adding("tag"));
+        startsWith("id, tag", "1");
+    }
+
+    @Test
+    void sqliteIsCheckedButNotTakenBack() throws Exception {
+        create("h2");
+        project.useDatabase("jdbc:sqlite:" + project.home().resolve("notes.db"));
+
+        editStopsTheStartAndKeepsTheRows();
+        assertThat(project.run("db reset").output()).contains("delete that file");
+        project.write("V2__half.sql", "alter tab");
+        var half = project.run("svc pack --no-cache");
+        assertThat(half.output()).contains("cannot replay V2__half.sql");
+        assertThat(half.status()).isOne();
+    }
+
+    @Test
+    void anEditedJavaMigrationIsReported() throws Exception {
+        create("h2");
+        project.write("V2__Fill.class", "first");
+        prepare();
+        project.write("V3__More.class", "new");
+        prepare();
+        assertThat(output.toString()).doesNotContain("in Java");
+
+        project.write("V2__Fill.class", "second");
+        prepare();
+        assertThat(output.toString())
+                .contains("V2__Fill was changed", "doudou db reset")
+                .doesNotContain("V3__More");
+    }
+
+    @Test
+    void aRestoredDatabaseHasItsSettingsGrantsAndCollation() throws Exception {
+        create("postgresql");
+        start();
+        sql(
+                """
+                create role reader;
+                alter database notes set work_mem = '7MB';
+                alter role doudou in database notes set lock_timeout = '77s';
+                revoke temporary on database notes from public;
+                grant create on database notes to reader with grant option
+                """);
+        var grants =
+                "select aclexplode(datacl)::text from pg_database where datname = 'notes' order by"
+                        + " 1";
+        var before = sql(grants);
+        project.write("V2__tag.sql", adding("tag") + "alter database notes set work_mem = '9MB'");
+        start();
+
+        project.write("V2__tag.sql", adding("other"));
+        startsWith("id, other", "");
+
+        assertThat(sql("show work_mem") + " " + sql("show lock_timeout")).isEqualTo("7MB 77s");
+        assertThat(sql(grants)).isEqualTo(before);
+        assertThat(sql("select 'a' < 'B'")).isEqualTo("t");
+        assertThat(project.run("db reset").status()).isZero();
+        assertThat(sql("select 'a' < 'B'")).isEqualTo("t");
     }
 
     private void startsWith(String columns, String rows) throws SQLException {

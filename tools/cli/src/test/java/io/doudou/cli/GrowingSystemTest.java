@@ -79,6 +79,18 @@ class GrowingSystemTest {
     }
 
     @Test
+    void testsGetTheDatabaseServerOfTheServiceThatTheyStart() {
+        succeeds("", "svc init stock");
+        succeeds("stock", "add postgresql");
+
+        succeeds("kitchen", "add stock --test");
+
+        assertThat(root.resolve("kitchen/pom.xml"))
+                .content()
+                .containsIgnoringWhitespaces("doudou-postgres</artifactId><scope>test</scope>");
+    }
+
+    @Test
     void aLibraryCanBeOnlyForTests() {
         succeeds("kitchen", "add com.example:mocks:1.2 --test");
 

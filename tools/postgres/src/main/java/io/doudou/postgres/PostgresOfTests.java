@@ -19,8 +19,17 @@ public final class PostgresOfTests implements TestDatabases {
 
     @Override
     public String create() {
+        return create("");
+    }
+
+    @Override
+    public String createAsInProduction() {
+        return create(SharedServer.SORTED_BY_LANGUAGE);
+    }
+
+    private static String create(String options) {
         var name = "test_" + UUID.randomUUID().toString().replace("-", "");
-        return execute("create database " + name, name);
+        return execute("create database " + name + " " + options, name);
     }
 
     @Override

@@ -24,6 +24,13 @@ import java.util.stream.Stream;
  */
 public final class SharedServer implements AutoCloseable {
 
+    /**
+     * The options of {@code create database} for one that sorts as most servers do: {@code a A Ä b
+     * B z}. Without them it sorts by code point.
+     */
+    public static final String SORTED_BY_LANGUAGE =
+            "template template0 locale_provider icu icu_locale 'und'";
+
     private static final String HOST = "127.0.0.1";
     private static final String DATA = "data";
     private static final String PASSWORD = "password";

@@ -111,6 +111,16 @@ class SharedServerTest {
         assertThatThrownBy(() -> execute(first, "select 1")).hasMessageContaining("does not exist");
     }
 
+    @Test
+    void onlyTheTestsOfNewProjectsSortByLanguage() throws SQLException {
+        var databases = new PostgresOfTests();
+
+        execute(
+                databases.createAsInProduction(),
+                "do $$ begin assert 'a' < 'B' and 'Ä' < 'b'; end $$");
+        execute(databases.create(), "do $$ begin assert 'B' < 'a'; end $$");
+    }
+
     private SharedServer use() throws IOException {
         var binaries = Binaries.of(getClass().getClassLoader(), System.getenv());
         return SharedServer.use(project.resolve(LocalPostgres.FOLDER), binaries, false);

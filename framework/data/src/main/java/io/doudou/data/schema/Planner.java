@@ -102,6 +102,17 @@ public final class Planner {
                 steps, proposal.left(), proposal.obstacles(), warnings, proposal.kept());
     }
 
+    /**
+     * Compares only the types and the nullability of a table's columns, and proposes no step. The
+     * obstacles are columns that cannot hold the record's values; the warnings may be intended.
+     *
+     * @param hasMatched whether the table was once created from this record
+     */
+    public Proposal compareColumns(RecordDescription record, boolean hasMatched)
+            throws SQLException {
+        return new ColumnFit(catalog, record, hasMatched).compare();
+    }
+
     Proposal propose(List<RecordDescription> records, Purpose purpose) throws SQLException {
         var planning = planning(records, purpose);
         var renames = Renames.of(planning, terms.renames());

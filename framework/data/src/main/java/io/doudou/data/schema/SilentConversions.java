@@ -46,6 +46,16 @@ final class SilentConversions {
                 : !keeps(SqlType.of(stored), SqlType.of(declared), kind);
     }
 
+    /** Whether one type is for texts, numbers or times, and the other for another of these. */
+    boolean areUnrelated(String stored, String declared, String kind) {
+        var one = family(SqlType.of(stored)).group();
+        var other = family(SqlType.of(declared)).group();
+        return one != other
+                && one != Family.OTHER
+                && other != Family.OTHER
+                && arePossible(stored, declared, kind);
+    }
+
     /** SQLite converts only by affinity, and the DAO refuses to read a value of another type. */
     private static boolean onSqlite(String stored, String declared, String kind) {
         var affinity = affinity(stored);
@@ -164,6 +174,15 @@ final class SilentConversions {
         LOCAL_TIMESTAMP,
         INSTANT,
         OTHER;
+
+        Family group() {
+            return switch (this) {
+                case TEXT, PADDED_TEXT -> TEXT;
+                case EXACT, FLOAT, DOUBLE -> EXACT;
+                case TIME, LOCAL_TIMESTAMP, INSTANT -> TIME;
+                case BYTES, OTHER -> OTHER;
+            };
+        }
 
         boolean isText() {
             return this == TEXT || this == PADDED_TEXT;

@@ -34,6 +34,7 @@ public abstract class GatewayFeature implements Feature, Resource {
      * @param logins empty if callers cannot log in
      * @param own the routes of the program
      * @param hasFilters whether the program has added filters
+     * @param hasErrorForm whether it serves an interface with its own form of errors
      */
     public record Parts(
             Settings settings,
@@ -44,6 +45,7 @@ public abstract class GatewayFeature implements Feature, Resource {
             List<LoginScheme> logins,
             List<Route> own,
             boolean hasFilters,
+            boolean hasErrorForm,
             Ticker ticker) {}
 
     /** Whether a route of a management extension may be on the public port. */
@@ -103,6 +105,7 @@ public abstract class GatewayFeature implements Feature, Resource {
                             plan.logins(),
                             plan.services().stream().flatMap(it -> it.list().stream()).toList(),
                             !plan.filters().isEmpty(),
+                            plan.services().stream().anyMatch(it -> it.errors().isPresent()),
                             network.ticker()));
         }
 

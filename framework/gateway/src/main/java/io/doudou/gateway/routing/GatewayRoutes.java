@@ -42,7 +42,7 @@ public final class GatewayRoutes implements AutoCloseable {
     private final Claims claims;
     private final PublicServices services = new PublicServices();
     private final RoutedNodes nodes;
-    private final RouteLog log = new RouteLog();
+    private final RouteLog log;
     private final UnmatchedNames unmatched = new UnmatchedNames();
     private volatile State state;
 
@@ -58,8 +58,10 @@ public final class GatewayRoutes implements AutoCloseable {
             Registry registry,
             DescriptionSource source,
             BiPredicate<String, String> isOwn,
+            RouteLog log,
             IntSupplier dice,
             Ticker ticker) {
+        this.log = log;
         this.settings = settings;
         this.source = source;
         this.dice = dice;
@@ -79,6 +81,7 @@ public final class GatewayRoutes implements AutoCloseable {
      *
      * @param own the routes of the program
      * @param isOwn whether the gateway itself serves a verb at a path
+     * @param hasErrorForm whether the gateway writes its errors in a form of the program
      * @param random chooses the version for a request; must be thread-safe
      * @throws IllegalArgumentException if a setting is invalid
      */
@@ -88,16 +91,19 @@ public final class GatewayRoutes implements AutoCloseable {
             Engine engine,
             List<Route> own,
             BiPredicate<String, String> isOwn,
+            boolean hasErrorForm,
             RandomGenerator random,
             Ticker ticker) {
         var routes =
-                start(
-                        RoutingSettings.of(settings, own),
-                        registry,
-                        new DescriptionClient(settings, engine, ticker),
-                        isOwn,
-                        () -> random.nextInt(VersionRule.ALL),
-                        ticker);
+                new GatewayRoutes(
+                                RoutingSettings.of(settings, own),
+                                registry,
+                                new DescriptionClient(settings, engine, ticker),
+                                isOwn,
+                                new RouteLog(hasErrorForm),
+                                () -> random.nextInt(VersionRule.ALL),
+                                ticker)
+                        .follow(registry);
         LiveSettings.of(settings).follow(routes::prepareVersions);
         return routes;
     }
@@ -117,11 +123,16 @@ public final class GatewayRoutes implements AutoCloseable {
             BiPredicate<String, String> isOwn,
             IntSupplier dice,
             Ticker ticker) {
-        var routes = new GatewayRoutes(settings, registry, source, isOwn, dice, ticker);
-        routes.follower.start(settings.named(registry), settings.services().isEmpty());
-        routes.workers.create("gateway-routes", routes::rebuildAfterChange).start();
-        routes.workers.create("gateway-expiry", routes::expire).start();
-        return routes;
+        return new GatewayRoutes(
+                        settings, registry, source, isOwn, new RouteLog(false), dice, ticker)
+                .follow(registry);
+    }
+
+    private GatewayRoutes follow(Registry registry) {
+        follower.start(settings.named(registry), settings.services().isEmpty());
+        workers.create("gateway-routes", this::rebuildAfterChange).start();
+        workers.create("gateway-expiry", this::expire).start();
+        return this;
     }
 
     /** Whether the registry was read, and each of its nodes was asked for its routes. */

@@ -14,6 +14,14 @@ final class RouteLog {
 
     private Set<String> known = Set.of();
     private Set<String> outdated = Set.of();
+    private boolean awaitsErrorForm;
+
+    /**
+     * @param hasErrorForm whether the gateway writes its errors in a form of the program
+     */
+    RouteLog(boolean hasErrorForm) {
+        this.awaitsErrorForm = !hasErrorForm;
+    }
 
     void update(List<PublicService> services, List<Prefix> prefixes) {
         var now = new TreeSet<String>();
@@ -25,6 +33,18 @@ final class RouteLog {
         log("route added: ", now, known);
         known = now;
         warnOfOutdated(services);
+        services.forEach(this::warnOfErrorForm);
+    }
+
+    /** The form is code of the service, which the gateway does not have. */
+    private void warnOfErrorForm(PublicService service) {
+        if (awaitsErrorForm && !service.description().at("ownErrors").elements().isEmpty()) {
+            awaitsErrorForm = false;
+            LOG.log(
+                    Level.WARNING,
+                    "%s has @Errors, but the gateway's own errors, such as a 401, are problem documents; in the gateway's project, declare @Service(\"gateway\") @Errors(YourError.class) interface DoorErrors {}, and call app.serve(DoorErrorsRoutes.of(new DoorErrors() {}))"
+                            .formatted(service.name()));
+        }
     }
 
     /** The gateway cannot remove those headers, because the service may need them as headers. */

@@ -71,8 +71,13 @@ public record Message(
         return firstLine + middle + (lines.length > 1 ? "\n" + lines[1] : "") + advice();
     }
 
-    /** What to do about the missing package of a feature; otherwise nothing. */
+    /** What to do about two classes named Column, or the missing package of a feature. */
     private String advice() {
+        if (text.contains("io.doudou.data.Column") && text.contains("jakarta.persistence.Column")) {
+            return "\n"
+                    + "  the annotation needs an import of its own: import"
+                    + " jakarta.persistence.Column;";
+        }
         var missing = MISSING_PACKAGE.matcher(text);
         return missing.matches()
                 ? Features.bringing(missing.group(1)).map(this::advice).orElse("")

@@ -178,6 +178,11 @@ final class ClusterRunner implements Runner {
     }
 
     @Override
+    public void idle() {
+        parts.databases().compareRecords(plan.services());
+    }
+
+    @Override
     public void release(List<LocalService> affected) {
         parts.nodes().release(affected);
     }

@@ -137,6 +137,7 @@ final class ReloadLoop implements AutoCloseable {
         // The files of an update that failed are part of the next.
         var files = new HashSet<Path>();
         while (!Thread.interrupted()) {
+            runner.idle();
             var saved = watched.next(runner::saving);
             terminal.line(terminal.dim("doudou: changed " + Printable.of(summary(saved))));
             files.addAll(saved);

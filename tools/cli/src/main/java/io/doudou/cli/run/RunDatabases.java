@@ -18,6 +18,7 @@ final class RunDatabases {
     private final DevelopmentDatabases databases;
     private final Function<Path, Settings> settings;
     private final Map<String, Runner.Code> newest = new HashMap<>();
+    private final Map<String, Runner.Code> uncompared = new HashMap<>();
 
     /**
      * @param settings those of the service in a folder
@@ -44,6 +45,7 @@ final class RunDatabases {
             Map<String, Runner.Code> built,
             Consumer<LocalService> stop) {
         newest.putAll(built);
+        uncompared.putAll(built);
         boolean hasLostServer = !built.isEmpty() && servers.forgetStopped();
         for (var service : services) {
             // The new server may have another port and password, and no tables.
@@ -55,10 +57,29 @@ final class RunDatabases {
                 databases.prepare(
                         service.home(),
                         settings.apply(service.home()),
-                        code.load().folders().stream().map(Path::of).toList(),
+                        classes(code),
                         code.jars(),
                         () -> stop.accept(service));
             }
         }
+    }
+
+    /** Compares the records of the services that have got new code with their migrations. */
+    void compareRecords(List<LocalService> services) {
+        for (var service : services) {
+            var code = uncompared.remove(service.name());
+            if (code != null) {
+                databases.compareRecords(
+                        service.home(),
+                        () -> settings.apply(service.home()),
+                        classes(code),
+                        code.jars(),
+                        service.module().classes().resolveSibling("doudou"));
+            }
+        }
+    }
+
+    private static List<Path> classes(Runner.Code code) {
+        return code.load().folders().stream().map(Path::of).toList();
     }
 }

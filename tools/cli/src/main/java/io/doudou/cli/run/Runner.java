@@ -33,6 +33,9 @@ interface Runner {
     /** Lets the running code serve the waiting requests, unless newer code is on its way. */
     void release(List<LocalService> affected);
 
+    /** The services have the code of a save. What would have delayed them can be done now. */
+    default void idle() {}
+
     /** A save could not be built, as after a wrong POM. The reason is printed already. */
     default void saveFailed(String reason) {}
 }

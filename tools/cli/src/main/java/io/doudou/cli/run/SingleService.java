@@ -168,6 +168,11 @@ public final class SingleService {
         }
 
         @Override
+        public void idle() {
+            databases.compareRecords(loop.plan().services());
+        }
+
+        @Override
         public void saveFailed(String reason) {
             send(new LiveCommand.Problem(reason));
             release(loop.plan().services());

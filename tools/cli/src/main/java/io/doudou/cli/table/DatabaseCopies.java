@@ -24,7 +24,7 @@ record DatabaseCopies(OwnedDatabase database) {
         BEFORE(5),
         /** A database that was taken back or reset. */
         REPLACED(3),
-        /** One whose migrations did not end, so that no service has run on it. */
+        /** One whose migrations did not end, so that no files fit it. */
         UNFINISHED(1);
 
         private final int kept;

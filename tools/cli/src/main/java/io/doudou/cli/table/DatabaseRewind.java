@@ -3,6 +3,7 @@ package io.doudou.cli.table;
 import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.Module;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.cli.table.DatabaseCopies.Kind;
 import io.doudou.cli.table.MigrationHistory.Entry;
@@ -16,6 +17,8 @@ import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -44,6 +47,38 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
         if (!conflicts.isEmpty()) {
             warn(conflicts, "only the defaults of 0.6.0 take migrations back");
         }
+    }
+
+    /**
+     * Warns of Java migrations that differ from those of the last start. Flyway would not notice,
+     * and another compiler changes a class too, so that is no reason to take rows away.
+     */
+    void reportEdited(List<Path> classes) throws IOException {
+        var now = new TreeMap<String, String>();
+        for (var root : classes) {
+            for (var file : Module.files(root.resolve("db/migration"), ".class")) {
+                now.merge(
+                        String.valueOf(file.getFileName()).replaceFirst("[$.].*", ""),
+                        UUID.nameUUIDFromBytes(Files.readAllBytes(file)).toString(),
+                        String::concat);
+            }
+        }
+        var list = database.folder().resolve("classes");
+        var before = Files.exists(list) ? Files.readAllLines(list) : List.<String>of();
+        var lines = now.entrySet().stream().map(it -> it.getKey() + " " + it.getValue()).toList();
+        if (!lines.equals(before)) {
+            before.stream()
+                    .filter(it -> !lines.contains(it))
+                    .forEach(it -> warnOfClass(it.replaceFirst(" .*", "")));
+            FileTree.write(database.folder().resolve(".gitignore"), "*\n");
+            Files.write(list, lines);
+        }
+    }
+
+    private void warnOfClass(String name) {
+        terminal.warning(
+                "%s was changed or removed, and a migration in Java is not taken back; if the database of %s has run it, run in its folder: doudou db reset"
+                        .formatted(Printable.of(name), service));
     }
 
     void follow(MigrationHistory files) throws IOException, SQLException {
@@ -95,7 +130,12 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
             return;
         }
         var copy = fitting.get();
-        if (!database.rollsBackMigrations() || !copy.history().equals(history)) {
+        // A draft that was rolled back is no reason to undo the migrations before it.
+        boolean canGoOn =
+                database.rollsBackMigrations()
+                        && history.conflictsWith(files).isEmpty()
+                        && history.entries().containsAll(copy.history().entries());
+        if (!canGoOn) {
             int kept = copies().add(isUnfinished ? Kind.UNFINISHED : Kind.REPLACED, history);
             database.restore(copy.number());
             var undone =

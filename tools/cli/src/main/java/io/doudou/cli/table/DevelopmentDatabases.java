@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /**
@@ -36,6 +37,7 @@ public final class DevelopmentDatabases {
     private final Terminal terminal;
     private final Map<String, String> environment;
     private final Map<Path, Seen> seen = new HashMap<>();
+    private final SavedRecords records = new SavedRecords();
 
     /**
      * @param changedAt of the folder, which tells of a reset by another command
@@ -71,6 +73,7 @@ public final class DevelopmentDatabases {
                 rewind.forgetAttempt();
                 return;
             }
+            rewind.reportEdited(classes);
             var files = MigrationHistory.ofFiles(classes);
             if (!new Seen(files, owned.get().folder()).equals(seen.get(home))) {
                 stop.run();
@@ -86,6 +89,24 @@ public final class DevelopmentDatabases {
                     "cannot compare or copy the database of %s: %s"
                             .formatted(rewind.service(), failure.getMessage()));
         }
+    }
+
+    /**
+     * Warns of records that the migrations do not fit. It takes a while after a change of either,
+     * so call it when the service has its code.
+     *
+     * @param output a folder among the results of the service's build
+     */
+    public void compareRecords(
+            Path home,
+            Supplier<Settings> settings,
+            List<Path> classes,
+            List<Path> jars,
+            Path output) {
+        records.compare(
+                new ShippedMigrations(home, classes, jars, servers, environment, terminal),
+                settings,
+                output.resolve("records"));
     }
 
     private void follow(
@@ -151,18 +172,21 @@ public final class DevelopmentDatabases {
     public void reset(Path home, Settings settings, List<Path> jars, Optional<Integer> copy) {
         var database =
                 owned(home, settings, jars)
-                        .orElseThrow(
-                                () ->
-                                        new Failure(
-                                                DatabaseAddress.of(settings, home)
-                                                        + " is not the project's own database, so"
-                                                        + " nothing was changed; drop and create it"
-                                                        + " with the tools of that database"));
+                        .orElseThrow(() -> notOwned(DatabaseAddress.of(settings, home)));
         try {
             rewind(home, database).reset(copy);
         } catch (IOException | SQLException | IllegalArgumentException failure) {
             throw new Failure("cannot reset the database: " + failure.getMessage(), failure);
         }
+    }
+
+    private static Failure notOwned(DatabaseAddress address) {
+        return new Failure(
+                address
+                        + " is not the project's own database, so nothing was changed; "
+                        + (address.url().startsWith("jdbc:sqlite:")
+                                ? "stop the service, and delete that file with its -wal and -shm"
+                                : "drop and create it with the tools of that database"));
     }
 
     private DatabaseRewind rewind(Path home, OwnedDatabase database) {

@@ -7,12 +7,14 @@ import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.scaffold.FileLibraries;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.upgrade.BuildDefaults;
 import io.doudou.data.DatabaseAddress;
 import io.doudou.data.DatabaseOptions;
 import io.doudou.data.Dialect;
 import io.doudou.option.Settings;
 import io.doudou.postgres.Binaries;
 import io.doudou.postgres.SharedServer;
+import io.doudou.release.StricterRule;
 import io.doudou.system.LocalPostgres;
 
 import org.jspecify.annotations.Nullable;
@@ -81,7 +83,7 @@ public final class LocalDatabases implements AutoCloseable {
         }
         var folder = folder(home);
         try {
-            return Optional.of(database(folder, name.get()));
+            return Optional.of(database(folder, name.get(), home));
         } catch (IOException | SQLException failure) {
             throw new Failure(
                     "cannot run PostgreSQL in " + folder + ": " + failure.getMessage(), failure);
@@ -114,6 +116,7 @@ public final class LocalDatabases implements AutoCloseable {
                             folder.resolve("copies", name),
                             server,
                             Failure.ifInvalid(() -> DatabaseAddress.of(settings, home)),
+                            () -> options(home),
                             libraries()));
         } catch (IOException failure) {
             throw new Failure("cannot read the address of PostgreSQL: " + failure, failure);
@@ -156,7 +159,7 @@ public final class LocalDatabases implements AutoCloseable {
         return libraries;
     }
 
-    private String database(Path folder, String name) throws IOException, SQLException {
+    private String database(Path folder, String name, Path home) throws IOException, SQLException {
         var server = servers.get(folder);
         if (server != null && created.contains(server.url(name))) {
             return server.url(name);
@@ -168,7 +171,7 @@ public final class LocalDatabases implements AutoCloseable {
         }
         try (var connection =
                 new DatabaseAddress(server.url("postgres"), "", "").connect(libraries())) {
-            createIfMissing(connection, name);
+            createIfMissing(connection, name, home);
         }
         created.add(server.url(name));
         return server.url(name);
@@ -183,11 +186,21 @@ public final class LocalDatabases implements AutoCloseable {
     }
 
     /** The lock, which ends with the connection, keeps two commands from both creating it. */
-    private static void createIfMissing(Connection connection, String name) throws SQLException {
+    private static void createIfMissing(Connection connection, String name, Path home)
+            throws SQLException {
         ScratchDatabase.execute(connection, "select pg_advisory_lock(1)");
         if (!ScratchDatabase.texts(connection, "select datname from pg_database").contains(name)) {
-            ScratchDatabase.execute(connection, "create database " + Dialect.POSTGRES.quoted(name));
+            ScratchDatabase.execute(
+                    connection,
+                    "create database " + Dialect.POSTGRES.quoted(name) + " " + options(home));
         }
+    }
+
+    /** A new database sorts as those of the project's tests do. */
+    private static String options(Path home) {
+        return BuildDefaults.binds(StricterRule.ONE_WAY_TO_TEST, home)
+                ? SharedServer.SORTED_BY_LANGUAGE
+                : "";
     }
 
     private void stop(SharedServer server) {

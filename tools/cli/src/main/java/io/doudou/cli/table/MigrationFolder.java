@@ -3,7 +3,6 @@ package io.doudou.cli.table;
 import static java.util.stream.Collectors.joining;
 
 import io.doudou.cli.project.Failure;
-import io.doudou.data.Dialect;
 import io.doudou.data.RequiredColumns;
 import io.doudou.data.schema.Catalog;
 import io.doudou.data.schema.Planner;
@@ -65,26 +64,58 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
                         });
     }
 
-    /** The tables and columns of the records that the migrations do not create. */
-    List<String> missing(ProjectTables tables) throws IOException {
+    /**
+     * Where the result of the migrations differs from the records.
+     *
+     * @param missing the tables and columns that no migration creates
+     * @param unfit the columns that cannot hold the values of their record
+     * @param doubtful the differences that may be intended
+     */
+    record Differences(List<String> missing, List<String> unfit, List<String> doubtful) {}
+
+    Differences differences(ProjectTables tables) throws IOException {
         var scripts = scripts();
-        var dialect = Dialect.ofUrl(tables.address().url());
+        var found = new Differences(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         return new ScratchDatabase(tables)
                 .use(
                         scratch -> {
                             replay(scripts, scratch);
-                            var missing = new ArrayList<String>();
                             for (var table : tables.records()) {
-                                var columns =
-                                        table.columns().stream()
-                                                .map(RecordDescription.Column::name)
-                                                .toList();
-                                missing.addAll(
-                                        new RequiredColumns(table.name(), columns)
-                                                .missingIn(scratch, dialect));
+                                compare(table, scratch, isGenerated(table, scripts), found);
                             }
-                            return missing;
+                            return found;
                         });
+    }
+
+    /** By the comment with which {@link #write} begins each step. */
+    private static boolean isGenerated(RecordDescription table, List<Script> scripts) {
+        var comment = "-- create the table " + table.name();
+        return scripts.stream()
+                .flatMap(it -> it.text().replace("\uFEFF", "").lines())
+                .anyMatch(comment::equals);
+    }
+
+    private static void compare(
+            RecordDescription table, Connection scratch, boolean isGenerated, Differences found)
+            throws SQLException {
+        var catalog = Catalog.of(scratch);
+        var names = table.columns().stream().map(RecordDescription.Column::name).toList();
+        found.missing()
+                .addAll(
+                        new RequiredColumns(table.name(), names)
+                                .missingIn(scratch, catalog.dialect()));
+        try {
+            var columns =
+                    new Planner(catalog, new Planner.Terms(false, Map.of()))
+                            .compareColumns(table, isGenerated);
+            found.unfit().addAll(columns.obstacles());
+            found.doubtful().addAll(columns.warnings());
+        } catch (SQLException refused) {
+            found.doubtful()
+                    .add(
+                            "the types of %s cannot be compared: %s"
+                                    .formatted(table.name(), ProjectTables.reason(refused)));
+        }
     }
 
     private record Script(String name, String text) {}

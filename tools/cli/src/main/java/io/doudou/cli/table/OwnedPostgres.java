@@ -11,23 +11,46 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /**
  * A database of the project's own PostgreSQL. Its copies are further databases of that server.
  *
  * @param server the address of the administrator, in another database
  * @param address that of the service
+ * @param empty the options of {@code create database} for a new one
  */
 record OwnedPostgres(
         String name,
         Path folder,
         DatabaseAddress server,
         DatabaseAddress address,
+        Supplier<String> empty,
         ClassLoader drivers)
         implements OwnedDatabase {
 
     private static final int ATTEMPTS = 3;
     private static final String IN_USE = "55006";
+
+    /** A template passes on neither the settings nor the grants of the database itself. */
+    private static final String COPY_SETTINGS_AND_GRANTS =
+            """
+            do $$ declare source pg_database; target pg_database; each record; begin
+                select * into source from pg_database where datname = '%s';
+                select * into target from pg_database where datname = '%s';
+                insert into pg_db_role_setting (setdatabase, setrole, setconfig)
+                    select target.oid, setrole, setconfig from pg_db_role_setting where setdatabase = source.oid;
+                execute format('alter database %%I connection limit %%s', target.datname, source.datconnlimit);
+                if source.datacl is not null then
+                    execute format('revoke all on database %%I from public, %%s', target.datname, target.datdba::regrole);
+                end if;
+                for each in select * from aclexplode(source.datacl) loop
+                    execute format('grant %%s on database %%I to %%s %%s', each.privilege_type, target.datname,
+                        case each.grantee when 0 then 'public' else each.grantee::regrole::text end,
+                        case when each.is_grantable then 'with grant option' else '' end);
+                end loop;
+            end $$
+            """;
 
     @Override
     public boolean rollsBackMigrations() {
@@ -50,26 +73,33 @@ record OwnedPostgres(
 
     @Override
     public void restore(int number) throws SQLException {
-        replaceWith(copy(number));
+        try (var connection = server.connect(drivers)) {
+            create(connection, copy("new"), copy(number));
+            takeNew(connection);
+        }
     }
 
     @Override
     public void clear() throws SQLException {
-        replaceWith("template1");
+        try (var connection = server.connect(drivers)) {
+            drop(connection, copy("new"));
+            execute(
+                    connection,
+                    "create database %s owner %s %s"
+                            .formatted(copy("new"), owner(connection), empty.get()));
+            takeNew(connection);
+        }
     }
 
-    private void replaceWith(String template) throws SQLException {
-        try (var connection = server.connect(drivers)) {
-            create(connection, copy("new"), template);
-            drop(connection, copy("old"));
-            // Statements that are sent together are one transaction.
-            alone(
-                    connection,
-                    name,
-                    "alter database %1$s rename to %2$s; alter database %3$s rename to %1$s"
-                            .formatted(quoted(name), copy("old"), copy("new")));
-            drop(connection, copy("old"));
-        }
+    private void takeNew(Connection connection) throws SQLException {
+        drop(connection, copy("old"));
+        // Statements that are sent together are one transaction.
+        alone(
+                connection,
+                name,
+                "alter database %1$s rename to %2$s; alter database %3$s rename to %1$s"
+                        .formatted(quoted(name), copy("old"), copy("new")));
+        drop(connection, copy("old"));
     }
 
     @Override
@@ -82,18 +112,21 @@ record OwnedPostgres(
     private void create(Connection connection, String database, String template)
             throws SQLException {
         drop(connection, database);
-        var owner =
-                texts(
-                                connection,
-                                "select datdba::regrole::text from pg_database where datname = '"
-                                        + name
-                                        + "'")
-                        .getFirst();
         alone(
                 connection,
                 template,
                 "create database %s template %s owner %s"
-                        .formatted(database, quoted(template), owner));
+                        .formatted(database, quoted(template), owner(connection)));
+        execute(connection, COPY_SETTINGS_AND_GRANTS.formatted(template, database));
+    }
+
+    private String owner(Connection connection) throws SQLException {
+        return texts(
+                        connection,
+                        "select datdba::regrole::text from pg_database where datname = '"
+                                + name
+                                + "'")
+                .getFirst();
     }
 
     /**

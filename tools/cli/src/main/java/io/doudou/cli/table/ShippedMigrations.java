@@ -6,6 +6,7 @@ import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Service;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.table.MigrationFolder.Differences;
 import io.doudou.cli.upgrade.BuildDefaults;
 import io.doudou.data.DatabaseAddress;
 import io.doudou.data.DatabaseOptions;
@@ -26,16 +27,23 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Checks that the migrations of a built service create the tables and columns of its records. They
  * are replayed in a scratch database of the development settings, never on another machine.
+ *
+ * @param classes the folders of the project's classes, first that of the service's module
  */
 public record ShippedMigrations(
-        Service service,
+        Path home,
+        List<Path> classes,
+        List<Path> jars,
         LocalDatabases servers,
         Map<String, String> environment,
         Terminal terminal) {
+
+    private static final String REMEDY = "; run: doudou ddl migration NAME";
 
     private static final Pattern ON_THIS_MACHINE =
             Pattern.compile(
@@ -46,40 +54,51 @@ public record ShippedMigrations(
             Pattern.compile(
                     "io/doudou/data/schema/Tables|(String|DataSource);\\)Lio/doudou/data/Database;");
 
-    /** Of PostgreSQL, of MySQL and of H2. */
-    private static final Set<String> SYNTAX_ERRORS = Set.of("42601", "42000", "42001");
+    /**
+     * No database would run such a statement: wrong syntax, an unknown column, or a second table or
+     * column of one name. An unknown table may be older than the migrations.
+     */
+    private static final Set<String> INVALID =
+            Set.of("42601", "42000", "42001", "42703", "42S22", "42701", "42S21", "42P07", "42S01");
+
+    /** The same for SQLite, which has no states, and for the unknown types of H2. */
+    private static final Pattern INVALID_TEXT =
+            Pattern.compile(
+                    "SQLITE_ERROR.*(syntax error|incomplete input|unrecognized token|no such"
+                            + " column|duplicate column)|^Unknown data type");
+
+    public ShippedMigrations(
+            Service service,
+            LocalDatabases servers,
+            Map<String, String> environment,
+            Terminal terminal) {
+        this(
+                service.project().home(),
+                service.ownClasses(),
+                service.jars(),
+                servers,
+                environment,
+                terminal);
+    }
 
     /**
      * Only warns where the tables may come from somewhere else.
      *
-     * @throws Failure if a table or column is missing, or a migration is no valid SQL
+     * @throws Failure if a column is missing or unfit, or a migration is no valid SQL
      */
     public void check() {
         try {
             var settings = developmentSettings();
-            var folders =
-                    service.ownClasses().stream()
-                            .filter(it -> Files.isDirectory(it.resolve("db/migration")))
-                            .toList();
             boolean migrates = Failure.ifInvalid(() -> settings.get(DatabaseOptions.MIGRATE));
-            if (!migrates && folders.isEmpty()) {
+            if (!migrates && folders().isEmpty()) {
                 return;
             }
             var code = code();
-            var records = records(code);
-            var problem =
-                    records.isEmpty()
-                            ? Optional.<String>empty()
-                            : problem(
-                                    settings,
-                                    records,
-                                    folders.isEmpty()
-                                            ? service.module().classes()
-                                            : folders.getFirst());
+            var problem = problem(settings, records(code));
             if (problem.isPresent()
                     && migrates
-                    && areOnlySourceOfTables(folders, code)
-                    && BuildDefaults.binds(StricterRule.SCHEMA_AGREEMENT, home())) {
+                    && areOnlySourceOfTables(code)
+                    && BuildDefaults.binds(StricterRule.SCHEMA_AGREEMENT, home)) {
                 throw new Failure(problem.get());
             }
             problem.ifPresent(terminal::warning);
@@ -88,48 +107,102 @@ public record ShippedMigrations(
         }
     }
 
-    /** Without the environment and its profile, which name production while a release is made. */
-    private Settings developmentSettings() {
-        var example = home().resolve(".env.example");
-        boolean isClone = !Files.exists(home().resolve(".env")) && Files.exists(example);
-        return Settings.read(
-                new String[0], isClone ? SettingsFiles.variables(example) : Map.of(), home());
+    /**
+     * The warnings for a run with these settings. The service itself reports a failed migration.
+     */
+    List<String> warnings(Settings settings) throws IOException {
+        var code = code();
+        var records = records(code);
+        if (records.isEmpty() || !areOnlySourceOfTables(code)) {
+            return List.of();
+        }
+        var found = differences(settings, records);
+        return Stream.concat(fault(found).stream(), doubt(found).stream()).toList();
     }
 
-    private Optional<String> problem(
-            Settings settings, List<RecordDescription> records, Path resources) throws IOException {
+    private List<Path> folders() {
+        return classes.stream()
+                .filter(it -> Files.isDirectory(it.resolve("db/migration")))
+                .toList();
+    }
+
+    /** Without the environment and its profile, which name production while a release is made. */
+    private Settings developmentSettings() {
+        var example = home.resolve(".env.example");
+        boolean isClone = !Files.exists(home.resolve(".env")) && Files.exists(example);
+        return Settings.read(
+                new String[0], isClone ? SettingsFiles.variables(example) : Map.of(), home);
+    }
+
+    private Optional<String> problem(Settings settings, List<RecordDescription> records)
+            throws IOException {
+        if (records.isEmpty()) {
+            return Optional.empty();
+        }
         try {
-            var _ = servers.provide(home(), settings);
-            var address = Failure.ifInvalid(() -> DatabaseAddress.of(settings, home()));
-            if (!ON_THIS_MACHINE.matcher(address.url()).matches()) {
-                throw new Failure(address + " is on another machine");
-            }
-            var missing =
-                    new MigrationFolder(resources, environment)
-                            .missing(new ProjectTables(records, address, service.jars()));
-            return missing.isEmpty()
-                    ? Optional.empty()
-                    : Optional.of(
-                            "no migration of %s creates %s; run: doudou ddl migration NAME"
-                                    .formatted(home().getFileName(), String.join(", ", missing)));
+            var found = differences(settings, records);
+            doubt(found).ifPresent(terminal::warning);
+            return fault(found);
         } catch (Failure failure) {
-            if (failure.getCause() instanceof SQLException refused
-                    && SYNTAX_ERRORS.contains(String.valueOf(refused.getSQLState()))
-                    && failure.message().startsWith(Replay.FAILURE)
-                    && !failure.message().contains("${")) {
+            if (isInvalidSql(failure)) {
                 return Optional.of(failure.message());
             }
             terminal.warning(
                     "the migrations of %s were not compared with its records, as doudou ddl migration NAME does: %s"
-                            .formatted(home().getFileName(), failure.message()));
+                            .formatted(home.getFileName(), failure.message()));
             return Optional.empty();
         }
     }
 
-    private boolean areOnlySourceOfTables(List<Path> folders, Map<Path, String> code)
+    private Differences differences(Settings settings, List<RecordDescription> records)
             throws IOException {
-        return folders.size() <= 1
-                && !DevelopmentDatabases.haveMigrations(service.jars())
+        var _ = servers.provide(home, settings);
+        var address = Failure.ifInvalid(() -> DatabaseAddress.of(settings, home));
+        if (!ON_THIS_MACHINE.matcher(address.url()).matches()) {
+            throw new Failure(address + " is on another machine");
+        }
+        return new MigrationFolder(
+                        folders().stream().findFirst().orElse(classes.getFirst()), environment)
+                .differences(new ProjectTables(records, address, jars));
+    }
+
+    private Optional<String> fault(Differences found) {
+        var parts = new ArrayList<String>();
+        if (!found.missing().isEmpty()) {
+            parts.add(
+                    "no migration of %s creates %s"
+                            .formatted(home.getFileName(), String.join(", ", found.missing())));
+        }
+        if (!found.unfit().isEmpty()) {
+            parts.add(afterMigrations(found.unfit()));
+        }
+        return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts) + REMEDY);
+    }
+
+    private Optional<String> doubt(Differences found) {
+        return found.doubtful().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        afterMigrations(found.doubtful())
+                                + "; unless that is intended, run: doudou ddl migration NAME");
+    }
+
+    private String afterMigrations(List<String> findings) {
+        return "after the migrations of %s, %s"
+                .formatted(home.getFileName(), String.join("; ", findings));
+    }
+
+    private static boolean isInvalidSql(Failure failure) {
+        return failure.getCause() instanceof SQLException refused
+                && (INVALID.contains(String.valueOf(refused.getSQLState()))
+                        || INVALID_TEXT.matcher(String.valueOf(refused.getMessage())).find())
+                && failure.message().startsWith(Replay.FAILURE)
+                && !failure.message().contains("${");
+    }
+
+    private boolean areOnlySourceOfTables(Map<Path, String> code) throws IOException {
+        return folders().size() <= 1
+                && !DevelopmentDatabases.haveMigrations(jars)
                 && code.values().stream()
                         .noneMatch(
                                 it ->
@@ -140,10 +213,10 @@ public record ShippedMigrations(
     /** The records of the service's module, and those of other modules whose DAO it uses. */
     private List<RecordDescription> records(Map<Path, String> code) {
         var descriptions = new ArrayList<byte[]>();
-        for (var root : service.ownClasses()) {
+        for (var root : classes) {
             for (var file : Module.files(root, RecordDescription.SUFFIX)) {
                 var dao = Project.relativePath(root, file).replace(RecordDescription.SUFFIX, "Dao");
-                if (root.equals(service.module().classes())
+                if (root.equals(classes.getFirst())
                         || code.entrySet().stream()
                                 .anyMatch(
                                         it ->
@@ -158,16 +231,12 @@ public record ShippedMigrations(
 
     /** The class files as text, in which the names of the types that they use can be found. */
     private Map<Path, String> code() {
-        return service.ownClasses().stream()
+        return classes.stream()
                 .distinct()
                 .flatMap(it -> Module.files(it, ".class").stream())
                 .collect(
                         Collectors.toMap(
                                 it -> it,
                                 it -> new String(FileTree.read(it), StandardCharsets.ISO_8859_1)));
-    }
-
-    private Path home() {
-        return service.project().home();
     }
 }

@@ -90,6 +90,8 @@ public final class LiveProcess implements AutoCloseable {
         classPath.addAll(cache.jars());
         // Fast warm-up matters more here than peak performance.
         var flags = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
+        // A migration that is being typed then does not stop the service.
+        flags.add("-Ddoudou.reloading=true");
         flags.addAll(cache.flags());
         return Service.program(folder, flags, classPath, main.getName());
     }
