@@ -42,7 +42,7 @@ class MavenLoopTest {
                 .containsPattern("on project orders: No tests matching");
 
         user.run(orders, "mvn", "-B", "package", "-DskipTests");
-        try (var jar = new JarFile(orders.resolve("target/orders.jar").toFile())) {
+        try (var jar = new JarFile(orders.resolve("target/orders-0.1.0-SNAPSHOT.jar").toFile())) {
             assertThat(jar.stream().map(ZipEntry::getName))
                     .filteredOn(it -> it.endsWith(".sql"))
                     .containsExactly("db/migration/V1__first.sql");
