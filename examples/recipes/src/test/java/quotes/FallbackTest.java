@@ -35,7 +35,10 @@ class FallbackTest {
             var prices = new PricesWithFallback(remote, _ -> 99);
             app.serve(QuoteServiceRoutes.of(prices::getCents)).start();
 
-            assertThat(QuoteServiceClient.of(app).getQuote("tea")).isEqualTo(99);
+            var quotes =
+                    QuoteServiceClient.of(
+                            name -> app.client(name).withTimeout(Duration.ofMinutes(1)));
+            assertThat(quotes.getQuote("tea")).isEqualTo(99);
 
             eventually(
                     () ->

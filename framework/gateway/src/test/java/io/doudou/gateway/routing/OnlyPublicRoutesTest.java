@@ -87,6 +87,7 @@ class OnlyPublicRoutesTest {
                 engine,
                 List.of(),
                 (_, _) -> false,
+                false,
                 new Random(1),
                 Ticker.system());
     }

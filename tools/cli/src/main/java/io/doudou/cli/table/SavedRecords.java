@@ -35,7 +35,7 @@ final class SavedRecords {
      */
     void compare(ShippedMigrations service, Supplier<Settings> current, Path memo) {
         try {
-            var settings = Failure.ifInvalid(current::get);
+            var settings = Failure.ifInvalid(current);
             if (!Failure.ifInvalid(() -> settings.get(DatabaseOptions.MIGRATE))) {
                 return;
             }
