@@ -32,26 +32,6 @@ record OwnedPostgres(
     private static final int ATTEMPTS = 3;
     private static final String IN_USE = "55006";
 
-    /** A template passes on neither the settings nor the grants of the database itself. */
-    private static final String COPY_SETTINGS_AND_GRANTS =
-            """
-            do $$ declare source pg_database; target pg_database; each record; begin
-                select * into source from pg_database where datname = '%s';
-                select * into target from pg_database where datname = '%s';
-                insert into pg_db_role_setting (setdatabase, setrole, setconfig)
-                    select target.oid, setrole, setconfig from pg_db_role_setting where setdatabase = source.oid;
-                execute format('alter database %%I connection limit %%s', target.datname, source.datconnlimit);
-                if source.datacl is not null then
-                    execute format('revoke all on database %%I from public, %%s', target.datname, target.datdba::regrole);
-                end if;
-                for each in select * from aclexplode(source.datacl) loop
-                    execute format('grant %%s on database %%I to %%s %%s', each.privilege_type, target.datname,
-                        case each.grantee when 0 then 'public' else each.grantee::regrole::text end,
-                        case when each.is_grantable then 'with grant option' else '' end);
-                end loop;
-            end $$
-            """;
-
     @Override
     public boolean rollsBackMigrations() {
         return true;
@@ -117,7 +97,32 @@ record OwnedPostgres(
                 template,
                 "create database %s template %s owner %s"
                         .formatted(database, quoted(template), owner(connection)));
-        execute(connection, COPY_SETTINGS_AND_GRANTS.formatted(template, database));
+        copySettingsAndGrants(connection, template, database);
+    }
+
+    /** A template passes on neither the settings nor the grants of the database itself. */
+    private static void copySettingsAndGrants(Connection connection, String from, String to)
+            throws SQLException {
+        var sql =
+                """
+                do $$ declare source pg_database; target pg_database; each record; begin
+                    select * into source from pg_database where datname = '%s';
+                    select * into target from pg_database where datname = '%s';
+                    insert into pg_db_role_setting (setdatabase, setrole, setconfig)
+                        select target.oid, setrole, setconfig from pg_db_role_setting where setdatabase = source.oid;
+                    execute format('alter database %%I connection limit %%s', target.datname, source.datconnlimit);
+                    if source.datacl is not null then
+                        execute format('revoke all on database %%I from public, %%s', target.datname, target.datdba::regrole);
+                    end if;
+                    for each in select * from aclexplode(source.datacl) loop
+                        execute format('grant %%s on database %%I to %%s %%s', each.privilege_type, target.datname,
+                            case each.grantee when 0 then 'public' else each.grantee::regrole::text end,
+                            case when each.is_grantable then 'with grant option' else '' end);
+                    end loop;
+                end $$
+                """
+                        .formatted(from, to);
+        execute(connection, sql);
     }
 
     private String owner(Connection connection) throws SQLException {
