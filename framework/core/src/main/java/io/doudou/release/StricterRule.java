@@ -213,14 +213,15 @@ public enum StricterRule {
     MIGRATION_VERSIONS("0.5.0", "two migrations with one version"),
     SCHEMA_AGREEMENT(
             "0.6.0",
-            "a record whose table or column is missing stops svc pack and svc push, and keeps a"
-                    + " node from becoming ready; doudou run takes back an edited migration in the"
-                    + " project's own database"),
+            "a record whose table or column is missing or cannot hold its values stops svc pack and"
+                + " svc push; a missing one keeps a node from becoming ready; doudou run takes back"
+                + " an edited migration in the project's own database, and runs without a"
+                + " half-typed one"),
     ONE_WAY_TO_TEST(
             "0.6.0",
-            "in tests: a temporary database of the project's kind replaces that of development, a"
+            "in tests: a temporary database of each service's kind replaces that of development, a"
                 + " missing server is a failure, and a TestSystem's calls have retries and circuit"
-                + " breakers"),
+                + " breakers; new databases of the project's PostgreSQL sort by language"),
     THIRD_PARTIES(
             "0.6.0",
             "no error, but other responses: a third party's refusal is a 502 for your caller, and a"

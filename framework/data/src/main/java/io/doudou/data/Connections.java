@@ -301,6 +301,11 @@ final class Connections implements AutoCloseable {
         }
     }
 
+    /** With a negative threshold, PostgreSQL's driver fails on several statements in one text. */
+    boolean takesScripts() {
+        return !address.url().contains("prepareThreshold=-");
+    }
+
     Dialect dialect() {
         return dialect;
     }

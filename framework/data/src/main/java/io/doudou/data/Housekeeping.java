@@ -94,10 +94,11 @@ public final class Housekeeping {
      * The SQL that begins a transaction like {@link #transaction}'s on a connection in auto-commit
      * mode.
      *
-     * @return empty unless the database is PostgreSQL
+     * @return empty unless the database is PostgreSQL, and its driver takes several statements as
+     *     one
      */
     public static Optional<String> postgresBegin(Database database, String settings) {
-        return database.dialect() == Dialect.POSTGRES
+        return database.dialect() == Dialect.POSTGRES && database.connections().takesScripts()
                 ? Optional.of("begin " + postgresTerms(database, settings))
                 : Optional.empty();
     }

@@ -55,6 +55,12 @@ record TenantExposure(
             from reached join pg_class c on c.oid = id
             """;
 
+    private static final String PRIVILEGED_FUNCTIONS =
+            """
+            select proname, pg_get_functiondef(p.oid) from pg_proc p join pg_roles o on o.oid = proowner
+            where prosecdef and (rolsuper or rolbypassrls) and has_function_privilege(p.oid, 'execute')
+            """;
+
     private record Relation(String name, String kind, boolean isOpen) {}
 
     /** Asks the catalog about these tables, whose names are those of their records. */
@@ -102,7 +108,25 @@ record TenantExposure(
                 }
             }
         }
+        if (user.isEmpty()) {
+            warnings.addAll(privilegedFunctions(connection, reached));
+        }
         return new TenantExposure(open, reached, Set.of(), user, warnings);
+    }
+
+    private static List<String> privilegedFunctions(Connection connection, Set<String> tables)
+            throws SQLException {
+        return Jdbc.query(
+                        connection,
+                        PRIVILEGED_FUNCTIONS,
+                        row -> new StoredPrograms.Program(row.getString(1), row.getString(2)))
+                .stream()
+                .filter(it -> it.mentions(tables))
+                .map(
+                        it ->
+                                "the function %s sees the rows of all tenants, because it is a security definer: give it an ordinary owner"
+                                        .formatted(it.name()))
+                .toList();
     }
 
     private static Optional<String> warning(Relation relation, String table) {

@@ -342,6 +342,8 @@ class RowSecurityTest {
                     create view of_admin as select * from note;
                     create view of_invoker with (security_invoker) as select * from note;
                     create materialized view totals as select count(*) from of_invoker;
+                    create function all_notes() returns bigint security definer return (select count(*) from note);
+                    create function own_notes() returns bigint return (select count(*) from note);
                     grant select on of_admin, of_invoker, totals to public
                     """);
         }
@@ -352,6 +354,10 @@ class RowSecurityTest {
             checkStart(database);
 
             assertThat(log.with("bypasses the row security")).hasSize(2);
+            assertThat(log.with("is a security definer"))
+                    .singleElement()
+                    .asString()
+                    .contains("all_notes");
             assertThat(log.with("lack the tenant")).isEmpty();
             Tenant.of("a")
                     .run(

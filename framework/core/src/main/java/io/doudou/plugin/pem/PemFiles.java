@@ -8,6 +8,7 @@ import io.doudou.option.TextFile;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -17,13 +18,17 @@ import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.Signature;
 import java.security.SignatureException;
+import java.security.cert.Certificate;
+import java.security.cert.CertificateException;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.InvalidKeySpecException;
 import java.security.spec.PKCS8EncodedKeySpec;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -36,10 +41,9 @@ public final class PemFiles {
             Pattern.compile(
                     "-----BEGIN ((?:RSA |EC )?)PRIVATE KEY-----([A-Za-z0-9+/=\\s]+)-----END");
 
-    /** What a file with both a key and its certificate holds beside the certificates. */
-    private static final Pattern KEY_PART =
-            Pattern.compile(
-                    "-----BEGIN ([A-Z ]*PRIVATE KEY|EC PARAMETERS)-----[^-]*-----END \\1-----\\s*");
+    /** A file may also hold keys and parameters. A block that is cut has no second group. */
+    private static final Pattern CERTIFICATE =
+            Pattern.compile("-----BEGIN (?:TRUSTED |X509 )?CERTIFICATE-----([^-]*)(-----END)?");
 
     private static final List<String> ALGORITHMS = List.of("RSA", "EC", "Ed25519", "Ed448");
 
@@ -59,12 +63,27 @@ public final class PemFiles {
     /** The chain of certificates in a file, that of its owner first. */
     public static X509Certificate[] certificates(Path file)
             throws IOException, GeneralSecurityException {
-        var text = new String(TextFile.utf8(Files.readAllBytes(file)), ISO_8859_1);
-        var withoutKey = KEY_PART.matcher(text).replaceAll("");
-        try (var in = new ByteArrayInputStream(withoutKey.getBytes(ISO_8859_1))) {
-            return CertificateFactory.getInstance("X.509").generateCertificates(in).stream()
-                    .map(X509Certificate.class::cast)
-                    .toArray(X509Certificate[]::new);
+        var bytes = TextFile.utf8(Files.readAllBytes(file));
+        var factory = CertificateFactory.getInstance("X.509");
+        var found = new ArrayList<Certificate>();
+        for (var block : CERTIFICATE.matcher(new String(bytes, ISO_8859_1)).results().toList()) {
+            found.add(factory.generateCertificate(content(block, file)));
+        }
+        // DER and PKCS #7 have no such blocks.
+        return (found.isEmpty()
+                        ? factory.generateCertificates(new ByteArrayInputStream(bytes))
+                        : found)
+                .stream().map(X509Certificate.class::cast).toArray(X509Certificate[]::new);
+    }
+
+    private static InputStream content(MatchResult block, Path file) throws CertificateException {
+        if (block.group(2) == null) {
+            throw new CertificateException(file + " ends within a certificate");
+        }
+        try {
+            return new ByteArrayInputStream(Base64.getMimeDecoder().decode(block.group(1)));
+        } catch (IllegalArgumentException noBase64) {
+            throw new CertificateException(file + " has a damaged certificate", noBase64);
         }
     }
 

@@ -40,6 +40,25 @@ class QuickWayTest {
     private final List<String> handled = new CopyOnWriteArrayList<>();
 
     @Test
+    void aDriverThatPreparesEachStatementAtOnceStillDelivers() {
+        try (var own = Broker.inMemory(Ticker.system(), new Random(7));
+                var pool =
+                        Database.at(Databases.create(Dialect.POSTGRES) + "&prepareThreshold=-1");
+                var preparing = Outbox.of(pool, own)) {
+            own.subscribe(
+                    TOPIC,
+                    it -> handled.add(it.message().text()),
+                    SubscriptionOptions.queue("billing"));
+
+            for (int i = 1; i <= 5; i++) {
+                int count = i;
+                preparing.publish(TOPIC, Message.of("a" + i));
+                eventually(() -> handled.size() == count);
+            }
+        }
+    }
+
+    @Test
     void twoNodesDeliverEachEventOnceAndInTheOrderOfItsKey() throws Exception {
         broker.subscribe(
                 TOPIC,

@@ -52,6 +52,24 @@ class PemFilesTest {
     }
 
     @Test
+    void certificatesAreFoundAmongOtherBlocksUnlessOneIsCut() throws Exception {
+        var made = Certificate.make(Files.createTempDirectory(folder, "made"), "ip:127.0.0.1");
+        var der = PemFiles.certificates(made.certificate())[0].getEncoded();
+        var trusted = pem("TRUSTED CERTIFICATE", Arrays.copyOf(der, der.length + 2));
+        var mixed =
+                pem("PUBLIC KEY", new byte[9])
+                        + trusted
+                        + pem("DH PARAMETERS", new byte[9])
+                        + pem("CERTIFICATE", der).indent(2);
+
+        assertThat(PemFiles.certificates(file(mixed)))
+                .hasSize(2)
+                .allSatisfy(it -> assertThat(it.getEncoded()).isEqualTo(der));
+        assertThatThrownBy(() -> PemFiles.certificates(file(mixed + trusted.substring(0, 100))))
+                .hasMessageContaining("ends within a certificate");
+    }
+
+    @Test
     void keysOfAllKindsAreReadAsOpenSslWritesThemToday() throws Exception {
         for (var key : List.of(rsa, key("EC"), key("Ed25519"))) {
             assertThat(PemFiles.key(file(pem("PRIVATE KEY", key.getEncoded())))).isEqualTo(key);
