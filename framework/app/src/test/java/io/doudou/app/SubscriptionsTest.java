@@ -62,6 +62,7 @@ class SubscriptionsTest {
     }
 
     @Test
+    @SuppressWarnings("deprecation") // Only a Backbone takes a broker of the test.
     void aReplayedDeadLetterFromBeforeTenantsHasTheTenantOfTheSetting() throws Exception {
         var isBroken = new AtomicBoolean(true);
         var memory = Backbone.inMemory();
