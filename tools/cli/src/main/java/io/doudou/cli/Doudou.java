@@ -17,6 +17,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -107,6 +108,11 @@ public final class Doudou implements Runnable {
      * @return the exit status
      */
     static int run(CommandContext context, String... arguments) {
+        var typed = GoCommandLine.of(context.folder(), List.of(arguments));
+        return execute(context.in(typed.folder()), typed.arguments().toArray(String[]::new));
+    }
+
+    private static int execute(CommandContext context, String... arguments) {
         var terminal = context.terminal();
         var root = new Doudou(context);
         var colours =

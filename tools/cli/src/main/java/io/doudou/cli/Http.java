@@ -22,6 +22,7 @@ import io.doudou.cli.upgrade.BuildDefaults;
 import io.doudou.release.StricterRule;
 
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 import java.io.IOException;
@@ -65,6 +66,8 @@ final class Http implements Callable<Integer> {
     @Option(names = "--stub", description = "Added methods throw a Fault with status 501 instead.")
     private boolean stub;
 
+    @Mixin private final GoFlags flags = new GoFlags();
+
     Http(CommandContext context) {
         this(context, Optional.empty());
     }
@@ -86,6 +89,7 @@ final class Http implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         var whole = Project.containing(context.folder());
+        flags.remarks().forEach(remark -> terminal.line(terminal.dim("  " + remark)));
         if (!whole.isSystem()) {
             update(whole);
             return 0;
@@ -97,7 +101,8 @@ final class Http implements Callable<Integer> {
     }
 
     private void update(Project project) throws IOException {
-        var code = new ProjectCode(context, project);
+        var conventions = Conventions.with(project, flags.conventions());
+        var code = new ProjectCode(context, project, conventions);
         try (var javac = new Javac()) {
             var sources = new ArrayList<>(code.sources());
             var result = read(javac, sources, code);
@@ -106,6 +111,7 @@ final class Http implements Callable<Integer> {
                 sources.addAll(created);
                 result = read(javac, sources, code);
             }
+            conventions.save(terminal);
             write(project, result);
             warnOfSkipped(project, result.plan());
             printServeHint(created);

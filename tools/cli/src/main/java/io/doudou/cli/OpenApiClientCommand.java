@@ -129,6 +129,17 @@ final class OpenApiClientCommand implements Callable<Integer> {
                             + " have to change.")
     private boolean isUpgrading;
 
+    /** A flag of go-doudou, as is the next one. */
+    @Option(
+            names = {"-l", "--lang"},
+            hidden = true)
+    private String language = "java";
+
+    @Option(
+            names = {"-o", "--omit"},
+            hidden = true)
+    private boolean omitsEmpty;
+
     OpenApiClientCommand(CommandContext context) {
         this.context = context;
         this.terminal = context.terminal();
@@ -136,6 +147,14 @@ final class OpenApiClientCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (omitsEmpty) {
+            throw Failure.usageError(
+                    "leave out --omit: the client omits what you do not set, and sends the 0, false"
+                            + " or \"\" that you do");
+        }
+        if (!language.equals("java")) {
+            terminal.line(terminal.dim("  --lang: the client is in Java, not in " + language));
+        }
         var project = Project.containing(context.folder());
         var module =
                 project.isSystem()

@@ -30,9 +30,15 @@ final class ProjectCode {
     private final Project project;
     private final Collection<Libraries> libraries;
     private final List<Path> classPath;
+    private final Conventions conventions;
 
     /** Reads the class path; runs the build tool if it is not cached. */
     ProjectCode(CommandContext context, Project project) {
+        this(context, project, new Conventions(project));
+    }
+
+    ProjectCode(CommandContext context, Project project, Conventions conventions) {
+        this.conventions = conventions;
         this.terminal = context.terminal();
         this.project = project;
         new ProtoSources(project).update(context.shell(), terminal);
@@ -78,7 +84,7 @@ final class ProjectCode {
             List<SourceText> sources,
             List<Path> resources,
             BiFunction<Analysis, Compilation, T> reading) {
-        return javac.analyze(sources, classPath, resources, reading);
+        return javac.analyze(sources, classPath, resources, conventions.arguments(), reading);
     }
 
     /** Throws a {@link Failure} unless the project has service interfaces without errors. */

@@ -58,6 +58,7 @@ class CrudServiceTest {
                     sources,
                     ProjectTests.LIBRARIES,
                     List.of(),
+                    List.of(),
                     (analysis, compilation) -> {
                         assertThat(compilation.errors()).isEmpty();
                         var files = new HashMap<String, String>();

@@ -186,6 +186,16 @@ final class WatchedProject implements AutoCloseable {
         return response.statusCode() + " " + response.body();
     }
 
+    /** The body of the response to a POST of JSON. */
+    String post(String path, String json) throws IOException, InterruptedException {
+        var request =
+                HttpRequest.newBuilder(address.resolve(path))
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(json))
+                        .timeout(TIMEOUT);
+        return client.send(request.build(), BodyHandlers.ofString()).body();
+    }
+
     /** The whole response to a GET on a new connection. */
     String getOnNewConnection(String path) throws IOException {
         try (var socket = new Socket(address.getHost(), address.getPort())) {

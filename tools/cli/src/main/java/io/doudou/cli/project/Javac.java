@@ -100,15 +100,18 @@ public final class Javac implements AutoCloseable {
      * after syntax errors only the syntax trees are available.
      *
      * @param resources folders of files that belong on the class path
+     * @param conventions arguments for the generator
      * @param reader computes the result; the elements are valid only until it returns
      */
     public <T> T analyze(
             List<SourceText> sources,
             List<Path> classPath,
             List<Path> resources,
+            List<String> conventions,
             BiFunction<Analysis, Compilation, T> reader) {
         // A class that lacks a method must not hide errors in others.
-        var options = List.of("--should-stop=ifError=FLOW", ModuleContract.OPTION + "off");
+        var options = new ArrayList<>(conventions);
+        options.addAll(List.of("--should-stop=ifError=FLOW", ModuleContract.OPTION + "off"));
         var files = new MemoryFiles(inputs, resources);
         return run(sources, classPath, files, options, Javac::parseAndAnalyze, reader);
     }
