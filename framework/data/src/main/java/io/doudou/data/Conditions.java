@@ -49,7 +49,14 @@ public final class Conditions {
             case QOM.And both -> isAbsent(both.$arg2()) && isAbsent(both.$arg1());
             default ->
                     where instanceof org.jooq.True
-                            || DSL.noCondition().getClass().isInstance(where);
+                            || DSL.noCondition().getClass().isInstance(where)
+                            || isEmptyExample(where);
         };
+    }
+
+    /** jOOQ's model does not show the conditions that it makes of a map or a record. */
+    private static boolean isEmptyExample(Condition where) {
+        return where.getClass().getSimpleName().matches("(Map|Record)Condition")
+                && where.toString().equals(DSL.noCondition().toString());
     }
 }

@@ -88,6 +88,35 @@ final class InexactColumns implements ExecuteListener {
                 && !ZoneId.systemDefault().normalized().equals(ZoneOffset.UTC);
     }
 
+    /** Whether a division looks decimal only because a wrapped whole number was coerced. */
+    static boolean dividesWholeAsDecimal(QOM.Div<?> quotient) {
+        return FRACTIONAL.contains(quotient.getType())
+                && isStoredWhole(quotient)
+                && coercesWrapped(quotient);
+    }
+
+    private static boolean isStoredWhole(Field<?> field) {
+        var operands = storedOperands(field).toList();
+        if (!operands.isEmpty()) {
+            return operands.stream().allMatch(InexactColumns::isStoredWhole);
+        }
+        return field.getBinding() instanceof WrappedBinding<?, ?> own
+                ? own.isWhole()
+                : WHOLE.contains(field.getType());
+    }
+
+    private static boolean coercesWrapped(Field<?> field) {
+        return (field instanceof QOM.Coerce<?> coerced
+                        && coerced.$field().getBinding() instanceof WrappedBinding)
+                || storedOperands(field).anyMatch(InexactColumns::coercesWrapped);
+    }
+
+    private static Stream<Field<?>> storedOperands(Field<?> field) {
+        return field instanceof QOM.Coerce<?> coerced
+                ? Stream.of(coerced.$field())
+                : operands(field);
+    }
+
     private static boolean hasFraction(Field<?> field) {
         return FRACTIONAL.contains(PlainValues.type(field))
                 || operands(field).anyMatch(InexactColumns::hasFraction);

@@ -45,6 +45,22 @@ final class PlainValues {
         return type.isRecord() && type.isAnnotationPresent(ValueType.class);
     }
 
+    /** A plain value as one of a type, which may be a value type; null if that cannot hold it. */
+    static @Nullable Object wrapped(Object value, Class<?> type) {
+        if (type.isInstance(value) || !isValueType(type)) {
+            return ExactConversions.of(value, type);
+        }
+        var component = type.getRecordComponents()[0].getType();
+        var inner = wrapped(value, component);
+        try {
+            var constructor = type.getDeclaredConstructor(component);
+            constructor.trySetAccessible();
+            return inner == null ? null : constructor.newInstance(inner);
+        } catch (ReflectiveOperationException refused) {
+            return null;
+        }
+    }
+
     /** The one component of a value type's instance. */
     static @Nullable Object component(Object value) {
         var accessor = value.getClass().getRecordComponents()[0].getAccessor();

@@ -36,6 +36,10 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
         if (visit.queryPart() instanceof Field<?> field && choosesByOrder(field)) {
             checkOrder(field);
         }
+        if (visit.queryPart() instanceof QOM.Div<?> quotient) {
+            checkDivision(quotient);
+        }
+        searched(visit.queryPart()).ifPresent(this::checkSearch);
         switch (visit.queryPart()) {
             case QOM.Update<?> update -> Assignment.of(update.$set()).forEach(this::check);
             case QOM.Insert<?> insert -> Assignment.of(insert).forEach(this::check);
@@ -62,14 +66,58 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
             }
             case Field<?> field when field.getDataType().isMultiset() -> checkNested(field);
             case Field<?> field when isNumber(field) -> checkNumber(field, visit);
-            case QOM.Div<?> quotient
-                    when quotient.getBinding() instanceof WrappedBinding<?, ?> own
-                            && own.isWhole() ->
+            case Field<?> field when WrappedBinding.isRecodedTime(field) && shiftsTime(field) ->
                     report.accept(
-                            "jOOQ turns 2.0 into 2 beside a %s, so a division may lose its fraction: divide the stored value, as in COLUMN.coerce(Long.class).div(2).coerce(COLUMN)"
-                                    .formatted(quotient.getType().getSimpleName()));
+                            "the database would calculate with the stored form of a time that has a"
+                                    + " converter: calculate in Java");
             default -> {}
         }
+    }
+
+    private void checkDivision(QOM.Div<?> quotient) {
+        if (!Number.class.isAssignableFrom(quotient.getType())
+                && quotient.getBinding() instanceof WrappedBinding<?, ?> own
+                && own.isWhole()) {
+            report.accept(
+                    "jOOQ turns 2.0 into 2 beside a %s, so a division may lose its fraction: divide the stored value, as in COLUMN.coerce(Long.class).div(2).coerce(COLUMN)"
+                            .formatted(quotient.getType().getSimpleName()));
+        } else if (InexactColumns.dividesWholeAsDecimal(quotient)) {
+            report.accept(
+                    "coerce does not make a whole number a decimal, so the division would lose its"
+                        + " fraction: divide by a decimal, as in div(new BigDecimal(\"100.0\"))");
+        }
+    }
+
+    private static Optional<Field<?>> searched(@Nullable QueryPart part) {
+        return Optional.ofNullable(
+                switch (part) {
+                    case QOM.Like it -> it.$arg1();
+                    case QOM.NotLike it -> it.$arg1();
+                    case QOM.LikeIgnoreCase it -> it.$arg1();
+                    case QOM.NotLikeIgnoreCase it -> it.$arg1();
+                    case QOM.Contains<?> it -> it.$arg1();
+                    case QOM.ContainsIgnoreCase<?> it -> it.$arg1();
+                    case QOM.StartsWith<?> it -> it.$arg1();
+                    case QOM.StartsWithIgnoreCase<?> it -> it.$arg1();
+                    case QOM.EndsWith<?> it -> it.$arg1();
+                    case QOM.EndsWithIgnoreCase<?> it -> it.$arg1();
+                    case null, default -> null;
+                });
+    }
+
+    private void checkSearch(Field<?> field) {
+        var recoded = WrappedBinding.ofRecoded(field);
+        if (recoded != null && field.getType() == String.class && !recoded.keepsParts()) {
+            report.accept(
+                    "the converter of %s hides the parts of its text from the database: compare whole values, or search in Java"
+                            .formatted(field.getName()));
+        }
+    }
+
+    /** jOOQ's model does not show the class that adds to a time. */
+    private static boolean shiftsTime(Field<?> field) {
+        return calculates(field)
+                || field.getClass().getSimpleName().matches("Expression|(Date|Timestamp)(Add|Sub)");
     }
 
     private void check(Assignment assignment) {
@@ -159,7 +207,7 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
                     && factor.getValue() instanceof Number number
                     && !recoded.bindsAsWritten(number)) {
                 throw new StatementRefused(
-                        "jOOQ would pass the factor %s through the column's converter: calculate with the stored form, as in round(COLUMN.coerce(BigDecimal.class).mul(0.9)).coerce(COLUMN)"
+                        "jOOQ would pass the factor %s through the column's converter: calculate with the stored form, as in round(COLUMN.coerce(BigDecimal.class).mul(new BigDecimal(\"0.9\"))).coerce(COLUMN)"
                                 .formatted(number),
                         null);
             }
@@ -175,7 +223,7 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
         } else if (recoded != null
                 && (recoded.plainType() == String.class
                         ? field.getType() == String.class
-                        : isNumber(field))) {
+                        : Number.class.isAssignableFrom(field.getType()))) {
             report.accept(
                     "in a multiset, jOOQ would skip the converter of the column %s: collect a join with Groups.by, or use a @ValueType"
                             .formatted(field.getName()));
@@ -259,7 +307,11 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
     }
 
     private static boolean isNumber(Field<?> field) {
-        return Number.class.isAssignableFrom(field.getType());
+        var type = field.getType();
+        return Number.class.isAssignableFrom(type)
+                || (field.getBinding() instanceof WrappedBinding<?, ?> own
+                        && PlainValues.isValueType(type)
+                        && Number.class.isAssignableFrom(own.plainType()));
     }
 
     private static boolean isNull(Field<?> field) {
@@ -270,7 +322,8 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
     private void reportCalculation() {
         report.accept(
                 "the database would calculate with the stored form of a number that has a"
-                        + " converter: ask for that form, as in"
-                        + " sum(COLUMN.coerce(Long.class)).coerce(COLUMN), or use a @ValueType");
+                    + " converter: ask for that form, as in"
+                    + " sum(COLUMN.coerce(Long.class)).coerce(COLUMN), or use a @ValueType without"
+                    + " one");
     }
 }

@@ -48,7 +48,7 @@ record UpdateRules(Statements statements) implements VisitListener {
                 requireUnowned(insert.$into());
                 var stamped = stamped(insert, visit);
                 stamped.ifPresent(visit::queryPart);
-                completed(insert.$into(), insert.$updateSet(), visit)
+                completed(insert.$into(), withoutResetVersion(insert), visit)
                         .ifPresent(set -> visit.queryPart(stamped.orElse(insert).$updateSet(set)));
             }
             case QOM.Delete<?> delete when !isEmulation(visit) -> {
@@ -156,6 +156,25 @@ record UpdateRules(Statements statements) implements VisitListener {
                                                         .toList()))
                         .toList();
         return Optional.of(insert.$columns(columns).$values(rows));
+    }
+
+    /** {@code setAllToExcluded()} would give an existing row the version of a new one. */
+    private static Map<FieldOrRow, FieldOrRowOrSelect> withoutResetVersion(QOM.Insert<?> insert) {
+        var set = new LinkedHashMap<FieldOrRow, FieldOrRowOrSelect>(insert.$updateSet());
+        if (!set.isEmpty() && insert.$into() instanceof RecordTable<?> table) {
+            columns(table, it -> it.is(Trait.VERSION))
+                    .map(Automatic::field)
+                    .filter(it -> set.get(it) instanceof QOM.Excluded && insertsZero(insert, it))
+                    .forEach(set::remove);
+        }
+        return set;
+    }
+
+    private static boolean insertsZero(QOM.Insert<?> insert, Field<?> column) {
+        return Assignment.of(insert).stream()
+                .filter(it -> it.target().equals(column))
+                .flatMap(Assignment::parameters)
+                .anyMatch(it -> it.getValue() instanceof Number number && number.longValue() == 0);
     }
 
     /** An insert that lists no columns has all. */

@@ -22,10 +22,18 @@ import java.io.Serial;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Marks the expressions of a value type or converted column, and guards the numbers beside them.
@@ -47,11 +55,29 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
 
     private static final List<String> TEXTS = List.of("a", "ab", "b", "ba", "c", "m", "n", "z");
 
+    /** Ascending too. With the day first, or without leading zeros, their texts are not. */
+    private static final List<LocalDateTime> TIMES =
+            Stream.of(
+                            "1999-12-31T09:00",
+                            "2001-02-28T08:00",
+                            "2001-10-01T07:00",
+                            "2002-01-02T06:00")
+                    .map(LocalDateTime::parse)
+                    .toList();
+
+    private static final Map<Class<?>, Function<LocalDateTime, Object>> TIME_TYPES =
+            Map.of(
+                    LocalDate.class, LocalDateTime::toLocalDate,
+                    LocalDateTime.class, time -> time,
+                    Instant.class, time -> time.toInstant(ZoneOffset.UTC),
+                    OffsetDateTime.class, time -> time.atOffset(ZoneOffset.UTC));
+
     private final Binding<?, T> usual;
     private final Converter<S, T> converter;
     private final Converter<?, T> exact;
     private final transient StoredForms written;
     private volatile @Nullable Boolean keepsOrder;
+    private volatile @Nullable Boolean rescales;
 
     private WrappedBinding(
             Binding<?, T> usual,
@@ -74,7 +100,8 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
             return guarded(
                     DefaultDataType.getDataType(SQLDialect.DEFAULT, plain.getType()), usual, exact);
         }
-        return plain.getType() == String.class && isBuiltIn(exact.toType())
+        return plain.getType() == String.class
+                        && (isBuiltIn(exact.toType()) || TIME_TYPES.containsKey(exact.toType()))
                 ? DefaultDataType.getDataType(SQLDialect.DEFAULT, plain.getType())
                         .asConvertedDataType(
                                 new WrappedBinding<>(
@@ -111,20 +138,40 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
             }
         }
         throw new MappingException(
-                "jOOQ would turn %s into a %s, which changes it: calculate with the stored value, as in round(COLUMN.coerce(BigDecimal.class).mul(0.9)).coerce(COLUMN)"
+                "jOOQ would turn %s into a %s, which changes it: calculate with the stored value, as in round(COLUMN.coerce(BigDecimal.class).mul(new BigDecimal(\"0.9\"))).coerce(COLUMN)"
                         .formatted(number, exact.toType().getSimpleName()));
     }
 
     /**
-     * The binding of a field whose converter jOOQ may skip, because it knows the Java type; else
-     * null.
+     * The binding of a field whose converter jOOQ may skip, because it knows the Java type, or
+     * whose value type holds another number than the column; else null.
      */
     static @Nullable WrappedBinding<?, ?> ofRecoded(@Nullable Object part) {
         return part instanceof Field<?> field
                         && field.getBinding() instanceof WrappedBinding<?, ?> own
-                        && isBuiltIn(field.getType())
+                        && (isBuiltIn(field.getType()) || own.rescales())
                 ? own
                 : null;
+    }
+
+    /** Whether a converter stores a part's dates or times as numbers or text. */
+    static boolean isRecodedTime(@Nullable Object part) {
+        return part instanceof Field<?> field
+                && field.getBinding() instanceof WrappedBinding
+                && TIME_TYPES.containsKey(field.getType());
+    }
+
+    private boolean rescales() {
+        var known = rescales;
+        if (known == null) {
+            known =
+                    PlainValues.isValueType(exact.toType())
+                            && stored(1)
+                                    .filter(it -> it.compareTo(BigDecimal.ONE) != 0)
+                                    .isPresent();
+            rescales = known;
+        }
+        return known;
     }
 
     private static boolean isBuiltIn(Class<?> type) {
@@ -152,10 +199,7 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
 
     private Optional<Object> storedForm(Object value) {
         try {
-            return Optional.ofNullable(
-                            exact.toType().isInstance(value)
-                                    ? value
-                                    : ExactConversions.of(value, exact.toType()))
+            return Optional.ofNullable(PlainValues.wrapped(value, exact.toType()))
                     .map(it -> exact.to(exact.toType().cast(it)));
         } catch (RuntimeException refused) {
             return Optional.empty();
@@ -172,8 +216,18 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
 
     /** Whether the database sorts a part's values in another order than they have in Java. */
     static boolean losesOrder(@Nullable Object part) {
-        var own = ofRecoded(part);
-        return own != null && !own.keepsOrder();
+        return (ofRecoded(part) != null || isRecodedTime(part))
+                && part instanceof Field<?> field
+                && field.getBinding() instanceof WrappedBinding<?, ?> own
+                && !own.keepsOrder();
+    }
+
+    /** Whether a pattern finds in the stored form of a text what it finds in the text. */
+    boolean keepsParts() {
+        var parts = Stream.of("a", "b", "%").flatMap(it -> storedForm(it).stream()).toList();
+        return parts.size() < 3
+                || storedForm("ab%").stream()
+                        .allMatch(it -> it.equals("%s%s%%".formatted(parts.get(0), parts.get(1))));
     }
 
     private boolean keepsOrder() {
@@ -188,10 +242,18 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
     @SuppressWarnings("unchecked") // Only numbers and strings are stored, each as one class.
     private boolean samplesKeepOrder() {
         var stored = new ArrayList<Comparable<Object>>();
-        for (Object sample : exact.toType() == String.class ? TEXTS : NUMBERS) {
+        for (Object sample : samples()) {
             storedForm(sample).ifPresent(it -> stored.add((Comparable<Object>) it));
         }
         return stored.equals(stored.stream().sorted().toList());
+    }
+
+    private List<?> samples() {
+        var time = TIME_TYPES.get(exact.toType());
+        if (time != null) {
+            return TIMES.stream().map(time).toList();
+        }
+        return exact.toType() == String.class ? TEXTS : NUMBERS;
     }
 
     @Override

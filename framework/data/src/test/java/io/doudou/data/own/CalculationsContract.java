@@ -3,6 +3,7 @@ package io.doudou.data.own;
 import static io.doudou.data.Conditions.allRows;
 import static io.doudou.data.own.QuoteTable.QUOTE;
 import static io.doudou.data.own.RatingTable.RATING;
+import static io.doudou.data.own.TicketTable.TICKET;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -16,6 +17,7 @@ import io.doudou.data.schema.Tables;
 import io.doudou.testkit.LogLines;
 
 import org.jooq.Field;
+import org.jooq.Query;
 import org.jooq.exception.MappingException;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
@@ -26,6 +28,7 @@ import org.junit.jupiter.params.Parameter;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Duration;
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +41,7 @@ abstract class CalculationsContract {
 
     private static final long SEED = Long.getLong("seed", System.nanoTime());
     private static final int STATEMENTS = 400;
+    private static final LocalDate DAY = LocalDate.of(2026, 1, 31);
     private static final List<Number> NUMBERS =
             List.of(
                     2,
@@ -293,6 +297,77 @@ abstract class CalculationsContract {
         assertThat(ratings.select(allRows(), RATING.POINTS.coerce(String.class))).hasSize(2);
         var authors = jooq.select(RATING.AUTHOR).from(RATING).groupBy(RATING.AUTHOR);
         assertThat(database.page(authors, Page.of(1, 5), String.class).total()).isEqualTo(2);
+    }
+
+    private TicketDao tickets() {
+        Tables.update(database, Ticket.class);
+        var tickets = TicketDao.of(database);
+        var amount = new Quote.Euro(new BigDecimal("10.50"));
+        tickets.insert(new Ticket(1, amount, amount, DAY, DAY, "AB-1"));
+        return tickets;
+    }
+
+    @Test
+    void aValueTypeWithAConverterIsGuardedAsAPlainNumberIs() {
+        var tickets = tickets();
+        var jooq = database.jooq();
+        List<Query> mixed =
+                List.of(
+                        jooq.update(TICKET).set(TICKET.TOTAL, TICKET.FEE).where(allRows()),
+                        jooq.select(TICKET.TOTAL.plus(TICKET.FEE)).from(TICKET),
+                        jooq.select(TICKET.FEE.minus(2)).from(TICKET),
+                        jooq.select(TICKET.FEE.cast(BigDecimal.class)).from(TICKET),
+                        jooq.selectFrom(TICKET).where(TICKET.FEE.eq(TICKET.TOTAL)));
+
+        assertThat(mixed)
+                .allSatisfy(
+                        it -> assertThatThrownBy(it::execute).isInstanceOf(StatementRefused.class));
+        var ten = new Quote.Euro(BigDecimal.TEN);
+        assertThat(tickets.select(TICKET.FEE.gt(ten), TICKET.FEE)).hasSize(1);
+        tickets.updating()
+                .set(TICKET.FEE, ten)
+                .set(TICKET.TOTAL, TICKET.TOTAL.mul(2))
+                .where(allRows())
+                .execute();
+        var sum = DSL.sum(TICKET.FEE.coerce(Long.class)).coerce(TICKET.FEE);
+        assertThat(jooq.select(sum, DSL.max(TICKET.TOTAL)).from(TICKET).fetchSingle().intoList())
+                .map(it -> number(it).intValueExact())
+                .containsExactly(10, 21);
+    }
+
+    @Test
+    void aConvertedDateIsComparedOnlyIfItKeepsItsOrderAndIsNeverShifted() {
+        var tickets = tickets();
+
+        assertThatThrownBy(() -> tickets.count(TICKET.ISSUED.gt(DAY)))
+                .hasMessageContaining("changes the order");
+        assertThatThrownBy(() -> tickets.count(TICKET.DUE.plus(TICKET.ID).eq(DAY)))
+                .hasMessageContaining("calculate in Java");
+        assertThat(tickets.select(TICKET.ISSUED.eq(DAY).and(TICKET.DUE.ge(DAY)), TICKET.DUE))
+                .map(Ticket::issued)
+                .containsExactly(DAY);
+    }
+
+    @Test
+    void aConvertedTextIsSearchedOnlyIfItKeepsItsParts() {
+        Tables.update(database, Rating.class);
+
+        assertThatThrownBy(() -> RatingDao.of(database).count(RATING.AUTHOR.startsWith("ab")))
+                .hasMessageContaining("search in Java");
+        assertThat(tickets().count(TICKET.CODE.startsWith("AB"))).isOne();
+    }
+
+    @Test
+    void aCoercedWholeNumberIsDividedOnlyByADecimal() {
+        var cents = QUOTE.PRICE.coerce(BigDecimal.class).mul(19);
+        var second = QUOTE.ID.eq(2L);
+        var jooq = database.jooq();
+
+        assertThatThrownBy(() -> jooq.select(cents.div(100)).from(QUOTE).where(second).fetch())
+                .hasMessageContaining("divide by a decimal");
+        var share = cents.div(new BigDecimal("100.0"));
+        assertThat(number(jooq.select(share).from(QUOTE).where(second).fetchSingle(share)))
+                .isEqualByComparingTo("379.81");
     }
 
     @Test

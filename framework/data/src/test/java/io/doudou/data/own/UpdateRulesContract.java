@@ -29,6 +29,7 @@ import org.junit.jupiter.params.Parameter;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -125,9 +126,19 @@ abstract class UpdateRulesContract {
                                         .set(STOCK.CHANGED_AT, DSL.inline(now, STOCK.CHANGED_AT))
                                         .onDuplicateKeyUpdate()
                                         .set(STOCK.UNITS, units)
+                                        .execute(),
+                        units ->
+                                jooq.insertInto(STOCK)
+                                        .set(STOCK.ID, 1L)
+                                        .set(STOCK.UNITS, units)
+                                        .set(STOCK.TAGS, first.tags())
+                                        .set(STOCK.SIZES, first.sizes())
+                                        .set(STOCK.VERSION, 0)
+                                        .onDuplicateKeyUpdate()
+                                        .setAllToExcluded()
                                         .execute());
         // jOOQ's upsert needs MySQL 8.0.19.
-        return dialect == Dialect.MYSQL ? all.subList(0, all.size() - 1) : all;
+        return dialect == Dialect.MYSQL ? all.subList(0, all.size() - 2) : all;
     }
 
     @Test
@@ -142,6 +153,14 @@ abstract class UpdateRulesContract {
                     .contains(new Stock(1, units, first.tags(), first.sizes(), units, now, actor));
         }
         assertThatThrownBy(() -> stocks.update(first)).isInstanceOf(StaleRow.class);
+    }
+
+    @Test
+    void anExampleWithoutValuesIsNoFilter() {
+        for (var empty : List.of(DSL.condition(Map.of()), DSL.condition(jooq.newRecord(STOCK)))) {
+            assertThatThrownBy(() -> stocks.deleteWhere(empty)).hasMessageContaining("allRows()");
+        }
+        assertThat(stocks.deleteWhere(DSL.condition(Map.of(STOCK.ID, 1L)))).isOne();
     }
 
     @Test
