@@ -22,8 +22,18 @@ import java.io.Serial;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Marks the expressions of a value type or converted column, and guards the numbers beside them.
@@ -40,11 +50,41 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
     private static final Set<Class<?>> WHOLE =
             Set.of(Byte.class, Short.class, Integer.class, Long.class);
 
+    /** Ascending samples. As text, 10 comes before 9. */
+    private static final List<Integer> NUMBERS = List.of(-10, -1, 0, 1, 2, 9, 10, 100);
+
+    private static final List<String> TEXTS = List.of("a", "ab", "b", "ba", "c", "m", "n", "z");
+
+    /** Ascending too. With the day first, or without leading zeros, their texts are not. */
+    private static final List<LocalDateTime> TIMES =
+            Stream.of(
+                            "1999-12-31T09:00",
+                            "2001-02-28T08:00",
+                            "2001-10-01T07:00",
+                            "2002-01-02T06:00")
+                    .map(LocalDateTime::parse)
+                    .toList();
+
+    private static final Map<Class<?>, Function<LocalDateTime, Object>> TIME_TYPES =
+            Map.of(
+                    LocalDate.class, LocalDateTime::toLocalDate,
+                    LocalDateTime.class, time -> time,
+                    Instant.class, time -> time.toInstant(ZoneOffset.UTC),
+                    OffsetDateTime.class, time -> time.atOffset(ZoneOffset.UTC));
+
     private final Binding<?, T> usual;
     private final Converter<S, T> converter;
     private final Converter<?, T> exact;
+    private final transient StoredForms written;
+    private volatile @Nullable Boolean keepsOrder;
+    private volatile @Nullable Boolean rescales;
 
-    private WrappedBinding(Binding<?, T> usual, Converter<S, T> converter, Converter<?, T> exact) {
+    private WrappedBinding(
+            Binding<?, T> usual,
+            Converter<S, T> converter,
+            Converter<?, T> exact,
+            StoredForms written) {
+        this.written = written;
         this.usual = usual;
         this.converter = converter;
         this.exact = exact;
@@ -60,22 +100,30 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
             return guarded(
                     DefaultDataType.getDataType(SQLDialect.DEFAULT, plain.getType()), usual, exact);
         }
-        return plain.getType() == String.class && isBuiltIn(exact.toType())
+        return plain.getType() == String.class
+                        && (isBuiltIn(exact.toType()) || TIME_TYPES.containsKey(exact.toType()))
                 ? DefaultDataType.getDataType(SQLDialect.DEFAULT, plain.getType())
-                        .asConvertedDataType(new WrappedBinding<>(usual.getBinding(), exact, exact))
+                        .asConvertedDataType(
+                                new WrappedBinding<>(
+                                        usual.getBinding(), exact, exact, new StoredForms()))
                 : usual;
     }
 
     @SuppressWarnings("NullAway") // jOOQ's converters may give null.
     private static <S, V, T> DataType<T> guarded(
             DataType<S> base, DataType<T> usual, Converter<V, T> exact) {
+        var written = new StoredForms();
         var guard =
                 Converter.ofNullable(
                         base.getType(),
                         exact.toType(),
-                        number -> unchanged(number, exact),
+                        number ->
+                                isBuiltIn(exact.toType())
+                                        ? written.add(unchanged(number, exact))
+                                        : unchanged(number, exact),
                         value -> DSL.val(exact.to(value), base).getValue());
-        return base.asConvertedDataType(new WrappedBinding<>(usual.getBinding(), guard, exact));
+        return base.asConvertedDataType(
+                new WrappedBinding<>(usual.getBinding(), guard, exact, written));
     }
 
     private static <V, T> T unchanged(Object number, Converter<V, T> exact) {
@@ -90,20 +138,40 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
             }
         }
         throw new MappingException(
-                "jOOQ would turn %s into a %s, which changes it: calculate with the stored value, as in round(COLUMN.coerce(BigDecimal.class).mul(0.9)).coerce(COLUMN)"
+                "jOOQ would turn %s into a %s, which changes it: calculate with the stored value, as in round(COLUMN.coerce(BigDecimal.class).mul(new BigDecimal(\"0.9\"))).coerce(COLUMN)"
                         .formatted(number, exact.toType().getSimpleName()));
     }
 
     /**
-     * The binding of a field whose converter jOOQ may skip, because it knows the Java type; else
-     * null.
+     * The binding of a field whose converter jOOQ may skip, because it knows the Java type, or
+     * whose value type holds another number than the column; else null.
      */
     static @Nullable WrappedBinding<?, ?> ofRecoded(@Nullable Object part) {
         return part instanceof Field<?> field
                         && field.getBinding() instanceof WrappedBinding<?, ?> own
-                        && isBuiltIn(field.getType())
+                        && (isBuiltIn(field.getType()) || own.rescales())
                 ? own
                 : null;
+    }
+
+    /** Whether a converter stores a part's dates or times as numbers or text. */
+    static boolean isRecodedTime(@Nullable Object part) {
+        return part instanceof Field<?> field
+                && field.getBinding() instanceof WrappedBinding
+                && TIME_TYPES.containsKey(field.getType());
+    }
+
+    private boolean rescales() {
+        var known = rescales;
+        if (known == null) {
+            known =
+                    PlainValues.isValueType(exact.toType())
+                            && stored(1)
+                                    .filter(it -> it.compareTo(BigDecimal.ONE) != 0)
+                                    .isPresent();
+            rescales = known;
+        }
+        return known;
     }
 
     private static boolean isBuiltIn(Class<?> type) {
@@ -119,15 +187,73 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
     }
 
     /** The stored form of a number; empty if that is no number, or the converter refuses it. */
-    Optional<BigDecimal> stored(int number) {
+    Optional<BigDecimal> stored(Object number) {
         try {
-            return Optional.ofNullable(ExactConversions.of(number, exact.toType()))
-                    .<Object>map(it -> exact.to(exact.toType().cast(it)))
+            return storedForm(number)
                     .map(it -> (BigDecimal) ExactConversions.of(it, BigDecimal.class))
                     .map(BigDecimal::stripTrailingZeros);
+        } catch (RuntimeException noNumber) {
+            return Optional.empty();
+        }
+    }
+
+    private Optional<Object> storedForm(Object value) {
+        try {
+            return Optional.ofNullable(PlainValues.wrapped(value, exact.toType()))
+                    .map(it -> exact.to(exact.toType().cast(it)));
         } catch (RuntimeException refused) {
             return Optional.empty();
         }
+    }
+
+    /** Whether the database gets the number that the program wrote for this parameter's value. */
+    boolean bindsAsWritten(Object number) {
+        var given = (BigDecimal) ExactConversions.of(number, BigDecimal.class);
+        return written.contains(number)
+                || (given != null
+                        && stored(number).filter(it -> it.compareTo(given) == 0).isPresent());
+    }
+
+    /** Whether the database sorts a part's values in another order than they have in Java. */
+    static boolean losesOrder(@Nullable Object part) {
+        return (ofRecoded(part) != null || isRecodedTime(part))
+                && part instanceof Field<?> field
+                && field.getBinding() instanceof WrappedBinding<?, ?> own
+                && !own.keepsOrder();
+    }
+
+    /** Whether a pattern finds in the stored form of a text what it finds in the text. */
+    boolean keepsParts() {
+        var parts = Stream.of("a", "b", "%").flatMap(it -> storedForm(it).stream()).toList();
+        return parts.size() < 3
+                || storedForm("ab%").stream()
+                        .allMatch(it -> it.equals("%s%s%%".formatted(parts.get(0), parts.get(1))));
+    }
+
+    private boolean keepsOrder() {
+        var known = keepsOrder;
+        if (known == null) {
+            known = samplesKeepOrder();
+            keepsOrder = known;
+        }
+        return known;
+    }
+
+    @SuppressWarnings("unchecked") // Only numbers and strings are stored, each as one class.
+    private boolean samplesKeepOrder() {
+        var stored = new ArrayList<Comparable<Object>>();
+        for (Object sample : samples()) {
+            storedForm(sample).ifPresent(it -> stored.add((Comparable<Object>) it));
+        }
+        return stored.equals(stored.stream().sorted().toList());
+    }
+
+    private List<?> samples() {
+        var time = TIME_TYPES.get(exact.toType());
+        if (time != null) {
+            return TIMES.stream().map(time).toList();
+        }
+        return exact.toType() == String.class ? TEXTS : NUMBERS;
     }
 
     @Override
