@@ -6,6 +6,7 @@ import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.release.StricterRule;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,18 +19,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The options of the compiler that decide a project's paths and JSON: those of its POMs, and those
- * that a command was asked to add.
+ * The options of the compiler that decide a project's paths, JSON and tables: those of its POMs,
+ * and those that a command was asked to add.
  */
 final class Conventions {
 
-    /** The options, and their defaults. */
+    /** The defaults of those that a command can add. */
     private static final Map<String, String> DEFAULTS =
-            Map.of(
-                    "doudou.routePattern", "0",
-                    "doudou.case", "camel",
-                    "doudou.omitEmpty", "false",
-                    "doudou.longs", "number");
+            Map.of("doudou.routePattern", "0", "doudou.case", "camel", "doudou.omitEmpty", "false");
 
     private final Path pom;
     private final Map<String, String> present = new LinkedHashMap<>();
@@ -38,13 +35,18 @@ final class Conventions {
     /** Reads the POMs. In a system, those of other services do not count. */
     Conventions(Project project) {
         this.pom = project.root().resolve("pom.xml");
+        project.property(project.mainModule(), StricterRule.PROPERTY)
+                .filter(release -> !release.contains("${"))
+                .ifPresent(release -> present.put(StricterRule.PROPERTY, release));
         var api = SystemFolder.apiOf(project.home());
         for (var module : project.modules()) {
             if (module.folder().startsWith(project.home()) || module.folder().startsWith(api)) {
-                present.putAll(project.generatorOptions(module));
+                var own = project.generatorOptions(module);
+                own.values().removeIf(value -> value.contains("${"));
+                present.putAll(own);
             }
         }
-        present.keySet().retainAll(DEFAULTS.keySet());
+        present.remove("doudou.contract");
     }
 
     /**

@@ -175,7 +175,7 @@ public record Project(Path root, List<Module> modules, Path home) {
     }
 
     /** A property of a module, or of the nearest module in a folder above it. */
-    Optional<String> property(Module module, String name) {
+    public Optional<String> property(Module module, String name) {
         return modules.stream()
                 .filter(each -> encloses(each, module))
                 .sorted(Comparator.comparing(Module::folder).reversed())
