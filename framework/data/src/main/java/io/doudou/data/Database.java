@@ -105,6 +105,7 @@ public final class Database implements Resource {
         if (own.isEmpty() && !settings.get(DatabaseOptions.MIGRATE)) {
             return open(MAIN, address, current, settings);
         }
+        OwnMigrations.refuseOtherTarget(settings, address.url(), System.getenv("FLYWAY_URL"));
         try (var _ = MemoryDatabase.keep(address);
                 var file = SharedH2File.keep(address)) {
             var libraries = Database.class.getClassLoader();

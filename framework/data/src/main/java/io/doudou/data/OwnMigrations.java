@@ -57,6 +57,18 @@ final class OwnMigrations extends ClassLoader {
         return settings.with(Option.flag(WANTED, false), true);
     }
 
+    /** Flyway's variable would take the migrations of a test to a database that is in use. */
+    static void refuseOtherTarget(Settings settings, String url, @Nullable String flywayUrl) {
+        if (settings.text(WANTED).isPresent()
+                && flywayUrl != null
+                && !flywayUrl.isBlank()
+                && !url.startsWith(flywayUrl)) {
+            throw new IllegalArgumentException(
+                    "FLYWAY_URL would take the migrations of this test to another database: remove"
+                            + " it from the environment of the tests");
+        }
+    }
+
     /** Those of the module that calls {@link Database}, if it has any and runs beside others. */
     static Optional<OwnMigrations> ofCaller(Settings settings) {
         boolean isTurnedOff =

@@ -7,6 +7,7 @@ import org.jooq.exception.MappingException;
 import org.jooq.impl.QOM;
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.Optional;
 
 /** Looks through value types and converters, for the code that sees only jOOQ's fields and rows. */
@@ -45,8 +46,19 @@ final class PlainValues {
         return type.isRecord() && type.isAnnotationPresent(ValueType.class);
     }
 
-    /** A plain value as one of a type, which may be a value type; null if that cannot hold it. */
+    /** Whether {@link #wrapped} may make its values of numbers. */
+    static boolean wrapsNumbers(Class<?> type) {
+        return type == Duration.class || isValueType(type);
+    }
+
+    /**
+     * A plain value as one of a type, which may be a value type, or a duration in seconds; null if
+     * that cannot hold it.
+     */
     static @Nullable Object wrapped(Object value, Class<?> type) {
+        if (type == Duration.class && value instanceof Integer seconds) {
+            return Duration.ofSeconds(seconds);
+        }
         if (type.isInstance(value) || !isValueType(type)) {
             return ExactConversions.of(value, type);
         }

@@ -64,6 +64,10 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
                 compare(range.$arg1(), range.$arg3());
                 checkOrder(range.$arg1());
             }
+            case QOM.Coerce<?> coerced when dropsConverter(coerced) ->
+                    report.accept(
+                            "asking a derived table for %s by name and class skips its converter: pass the column, as in table.field(COLUMN)"
+                                    .formatted(coerced.$field().getName()));
             case Field<?> field when field.getDataType().isMultiset() -> checkNested(field);
             case Field<?> field when isNumber(field) -> checkNumber(field, visit);
             case Field<?> field when WrappedBinding.isRecodedTime(field) && shiftsTime(field) ->
@@ -72,6 +76,15 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
                                     + " converter: calculate in Java");
             default -> {}
         }
+    }
+
+    /** jOOQ's {@code table.field(name, type)} coerces, even to the class that the field has. */
+    private static boolean dropsConverter(QOM.Coerce<?> coerced) {
+        return coerced.$field() instanceof TableField<?, ?> column
+                && !(column.getTable() instanceof RecordTable)
+                && column.getType() == coerced.getType()
+                && WrappedBinding.ofRecoded(column) != null
+                && WrappedBinding.ofRecoded(coerced) == null;
     }
 
     private void checkDivision(QOM.Div<?> quotient) {
@@ -310,7 +323,7 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
         var type = field.getType();
         return Number.class.isAssignableFrom(type)
                 || (field.getBinding() instanceof WrappedBinding<?, ?> own
-                        && PlainValues.isValueType(type)
+                        && PlainValues.wrapsNumbers(type)
                         && Number.class.isAssignableFrom(own.plainType()));
     }
 

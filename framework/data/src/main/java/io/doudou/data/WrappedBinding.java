@@ -22,6 +22,7 @@ import java.io.Serial;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
@@ -47,6 +48,7 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
     @Serial private static final long serialVersionUID = 1;
 
     private static final int LONG_DIGITS = 19;
+    private static final BigDecimal NANOS_OF_SECOND = BigDecimal.valueOf(1_000_000_000);
     private static final Set<Class<?>> WHOLE =
             Set.of(Byte.class, Short.class, Integer.class, Long.class);
 
@@ -164,11 +166,10 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
     private boolean rescales() {
         var known = rescales;
         if (known == null) {
+            var one = exact.toType() == Duration.class ? NANOS_OF_SECOND : BigDecimal.ONE;
             known =
-                    PlainValues.isValueType(exact.toType())
-                            && stored(1)
-                                    .filter(it -> it.compareTo(BigDecimal.ONE) != 0)
-                                    .isPresent();
+                    PlainValues.wrapsNumbers(exact.toType())
+                            && stored(1).filter(it -> it.compareTo(one) != 0).isPresent();
             rescales = known;
         }
         return known;

@@ -303,7 +303,8 @@ abstract class CalculationsContract {
         Tables.update(database, Ticket.class);
         var tickets = TicketDao.of(database);
         var amount = new Quote.Euro(new BigDecimal("10.50"));
-        tickets.insert(new Ticket(1, amount, amount, DAY, DAY, "AB-1"));
+        var hour = Duration.ofHours(1);
+        tickets.insert(new Ticket(1, amount, amount, DAY, DAY, "AB-1", hour, hour));
         return tickets;
     }
 
@@ -316,6 +317,7 @@ abstract class CalculationsContract {
                         jooq.update(TICKET).set(TICKET.TOTAL, TICKET.FEE).where(allRows()),
                         jooq.select(TICKET.TOTAL.plus(TICKET.FEE)).from(TICKET),
                         jooq.select(TICKET.FEE.minus(2)).from(TICKET),
+                        jooq.select(TICKET.TOOK.plus(TICKET.PLANNED)).from(TICKET),
                         jooq.select(TICKET.FEE.cast(BigDecimal.class)).from(TICKET),
                         jooq.selectFrom(TICKET).where(TICKET.FEE.eq(TICKET.TOTAL)));
 
@@ -333,6 +335,17 @@ abstract class CalculationsContract {
         assertThat(jooq.select(sum, DSL.max(TICKET.TOTAL)).from(TICKET).fetchSingle().intoList())
                 .map(it -> number(it).intValueExact())
                 .containsExactly(10, 21);
+    }
+
+    @Test
+    void aDerivedTableKeepsTheConverterOrRefuses() {
+        var first = DSL.select(QUOTE.PRICE).from(QUOTE).where(QUOTE.ID.eq(1L)).asTable("one");
+        var jooq = database.jooq();
+
+        assertThatThrownBy(jooq.select(first.field("price", BigDecimal.class)).from(first)::fetch)
+                .hasMessageContaining("skips its converter");
+        assertThat(jooq.select(first.field(QUOTE.PRICE)).from(first).fetchSingle().value1())
+                .isEqualByComparingTo("100");
     }
 
     @Test

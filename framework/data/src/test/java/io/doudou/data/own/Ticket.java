@@ -6,11 +6,12 @@ import jakarta.persistence.Id;
 import jakarta.persistence.Table;
 
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 
-/** Converters of a value type, of dates and of a text. */
+/** Converters of a value type, of times and of a text. */
 @Table
 public record Ticket(
         @Id long id,
@@ -18,7 +19,9 @@ public record Ticket(
         @Convert(converter = InCents.class) Quote.Euro fee,
         @Convert(converter = DayFirst.class) LocalDate issued,
         @Convert(converter = AsDigits.class) LocalDate due,
-        @Convert(converter = Capitals.class) String code) {
+        @Convert(converter = Capitals.class) String code,
+        Duration planned,
+        @Convert(converter = InSeconds.class) Duration took) {
 
     public static final class InCents implements AttributeConverter<Quote.Euro, Long> {
         public InCents() {}
@@ -62,6 +65,20 @@ public record Ticket(
         @Override
         public LocalDate convertToEntityAttribute(Integer digits) {
             return LocalDate.parse(digits.toString(), DateTimeFormatter.BASIC_ISO_DATE);
+        }
+    }
+
+    public static final class InSeconds implements AttributeConverter<Duration, Long> {
+        public InSeconds() {}
+
+        @Override
+        public Long convertToDatabaseColumn(Duration time) {
+            return time.toSeconds();
+        }
+
+        @Override
+        public Duration convertToEntityAttribute(Long seconds) {
+            return Duration.ofSeconds(seconds);
         }
     }
 
