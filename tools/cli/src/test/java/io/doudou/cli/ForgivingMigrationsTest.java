@@ -118,6 +118,10 @@ class ForgivingMigrationsTest {
                                                         : "data/postgres/copies")))
                 .filteredOn(it -> it.toString().endsWith("REPLACED"))
                 .hasSize(3);
+
+        // The empty database of the undone reset is no state to go back to.
+        project.write("V10__other_branch.sql", adding("present"));
+        startsWith("id, coupon, present", "1");
     }
 
     @Test

@@ -86,6 +86,15 @@ record DatabaseCopies(OwnedDatabase database) {
         }
     }
 
+    /** Deletes the copies from before the migrations of a database that was given up for a copy. */
+    void forgetAfter(int number) throws IOException, SQLException {
+        for (var copy : newestFirst()) {
+            if (copy.kind() == Kind.BEFORE && copy.number() > number) {
+                delete(copy);
+            }
+        }
+    }
+
     /** The first copy of a series of edits has the rows, so the second makes room in its place. */
     private void pruneDraft() throws IOException, SQLException {
         var replaced =

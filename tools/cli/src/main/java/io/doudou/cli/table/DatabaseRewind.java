@@ -176,6 +176,7 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
             forgetAttempt();
             if (copy.isPresent()) {
                 database.restore(copy.get());
+                copies().forgetAfter(copy.get());
             } else {
                 database.clear();
             }

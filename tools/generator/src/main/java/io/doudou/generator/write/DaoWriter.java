@@ -296,9 +296,10 @@ final class DaoWriter {
             return CodeBlock.of(
                     "$T.required($L, $L)", ModuleClasses.CELLS, column.constant(), value);
         }
-        // An int or long would choose a method of Cells that knows no converter.
+        // An int or long would choose a method of Cells that knows no converter. A plain
+        // cast would be a warning where the component is boxed already.
         return use.type().isWrapped() && types.of(use).isBoxedPrimitive()
-                ? CodeBlock.of("($T) $L", types.of(use), value)
+                ? CodeBlock.of("$T.class.cast($L)", types.of(use).withoutAnnotations(), value)
                 : Optionals.orNull(use, value);
     }
 
