@@ -7,6 +7,7 @@ import org.jooq.exception.MappingException;
 import org.jooq.impl.QOM;
 import org.jspecify.annotations.Nullable;
 
+import java.time.Duration;
 import java.util.Optional;
 
 /** Looks through value types and converters, for the code that sees only jOOQ's fields and rows. */
@@ -43,6 +44,33 @@ final class PlainValues {
 
     static boolean isValueType(Class<?> type) {
         return type.isRecord() && type.isAnnotationPresent(ValueType.class);
+    }
+
+    /** Whether {@link #wrapped} may make its values of numbers. */
+    static boolean wrapsNumbers(Class<?> type) {
+        return type == Duration.class || isValueType(type);
+    }
+
+    /**
+     * A plain value as one of a type, which may be a value type, or a duration in seconds; null if
+     * that cannot hold it.
+     */
+    static @Nullable Object wrapped(Object value, Class<?> type) {
+        if (type == Duration.class && value instanceof Integer seconds) {
+            return Duration.ofSeconds(seconds);
+        }
+        if (type.isInstance(value) || !isValueType(type)) {
+            return ExactConversions.of(value, type);
+        }
+        var component = type.getRecordComponents()[0].getType();
+        var inner = wrapped(value, component);
+        try {
+            var constructor = type.getDeclaredConstructor(component);
+            constructor.trySetAccessible();
+            return inner == null ? null : constructor.newInstance(inner);
+        } catch (ReflectiveOperationException refused) {
+            return null;
+        }
     }
 
     /** The one component of a value type's instance. */
