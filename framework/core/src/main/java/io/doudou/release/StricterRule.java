@@ -238,7 +238,11 @@ public enum StricterRule {
             "0.6.0",
             "at run time: an update or delete without a filter, a bound value against a constraint,"
                 + " and a calculation with a converted number; a jOOQ update sets the version and"
-                + " the audit columns");
+                + " the audit columns"),
+    RENDERED_DEPLOYMENT(
+            "0.6.0",
+            "svc push writes the Kubernetes files of each environment into the folder deploy, from"
+                    + " .env.example and the profile; svc deploy refuses a wrong value");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

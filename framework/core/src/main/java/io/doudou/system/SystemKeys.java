@@ -36,16 +36,23 @@ public final class SystemKeys {
         return HexFormat.of().formatHex(bytes);
     }
 
-    String privateKey(String program) {
+    /** In PKCS #8 and Base64. */
+    public String privateKey(String program) {
         return pair(program).getFirst();
     }
 
-    String publicKey(String program) {
+    /** In X.509 and Base64. */
+    public String publicKey(String program) {
         return pair(program).getLast();
     }
 
+    /** The name of a program's pair of keys in {@link #all}. */
+    public static String entryOf(String program) {
+        return "identity." + program;
+    }
+
     private synchronized List<String> pair(String program) {
-        return List.of(values.computeIfAbsent("identity." + program, _ -> newPair()).split(","));
+        return List.of(values.computeIfAbsent(entryOf(program), _ -> newPair()).split(","));
     }
 
     private static String newPair() {

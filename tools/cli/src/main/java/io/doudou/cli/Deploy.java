@@ -1,15 +1,7 @@
 package io.doudou.cli;
 
 import io.doudou.cli.kube.DeployedService;
-import io.doudou.cli.kube.DeployedSystem;
-import io.doudou.cli.kube.Manifests;
-import io.doudou.cli.project.BuildTool;
-import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.project.Failure;
-import io.doudou.cli.project.SystemFolder;
-import io.doudou.cli.upgrade.BuildDefaults;
-import io.doudou.release.StricterRule;
-import io.doudou.system.SystemProgram;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -17,10 +9,8 @@ import picocli.CommandLine.Option;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Function;
 
 /** The command {@code doudou svc deploy}: deploys the service to a Kubernetes cluster. */
 @Command(
@@ -28,9 +18,9 @@ import java.util.function.Function;
         header = "Deploy the service to Kubernetes, and wait for the rollout.",
         description = {
             "",
-            "Applies the file that doudou svc push has written, by kubectl. Passwords and keys of"
-                    + " .env become",
-            "a Secret if there is none. If a node does not start, the reason is shown.",
+            "Applies the files that doudou svc push or render has written, by kubectl, and creates"
+                    + " the",
+            "Secrets that are missing. If a node does not start, the reason is shown.",
             "At the root of a system, it deploys every service, each before its callers.",
             "",
             "  doudou svc deploy --dry-run  show what would change",
@@ -50,7 +40,11 @@ final class Deploy implements Callable<Integer> {
     @Option(names = "--dry-run", description = "Show what would change, and change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--undo", description = "Roll back to the last image and settings that worked.")
+    @Option(
+            names = "--undo",
+            description =
+                    "Roll back to the last image and settings that worked; keys and live settings"
+                            + " stay.")
     private boolean undo;
 
     @Option(
@@ -65,7 +59,9 @@ final class Deploy implements Callable<Integer> {
 
     @Option(
             names = "--take-over",
-            description = "Also change objects of the same name that others have created.")
+            description =
+                    "Also change objects of others, of another environment, or that were switched"
+                            + " by hand.")
     private boolean takeOver;
 
     @Option(
@@ -82,96 +78,49 @@ final class Deploy implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         checkOptions();
         SystemSettings.restore(context);
-        var services = options.services(context);
-        if (services.size() > 1) {
-            refuseValuesOfOneService();
-        }
-        services.forEach(options::file); // Nothing is deployed unless all were pushed.
-        var system = undo ? Optional.<BuiltSystem>empty() : builtSystem();
-        var ordered =
-                system.filter(_ -> services.size() > 1)
-                        .map(it -> it.deploymentOrder().stream().map(context::in).toList())
-                        .orElse(services);
-        for (int i = 0; i < ordered.size(); i++) {
-            var home = ordered.get(i);
-            var later = ordered.subList(i + 1, ordered.size());
-            deploy(home, system.flatMap(it -> place(it, home, later)));
-        }
-        return 0;
-    }
-
-    /** The settings of each service follow from the classes of all. */
-    private Optional<BuiltSystem> builtSystem() {
-        var system = context.builtSystem();
-        if (system.isPresent()) {
-            var root = context.in(system.get().root());
-            var _ = ProjectContracts.build(root.services(), root);
-            system.get().check(context.terminal());
-        } else if (SystemFolder.around(context.folder()).isPresent()) {
-            context.terminal()
-                    .warning(
-                            "with doudou.defaults 0.5.0, the services get one console, a trusted"
-                                    + " gateway, their queues and identities");
-        }
-        return system;
-    }
-
-    private Optional<DeployedSystem> place(
-            BuiltSystem system, CommandContext home, List<CommandContext> later) {
-        var model = system.model();
-        Function<CommandContext, Optional<SystemProgram>> programIn =
-                it -> model.program(BuiltSystem.nameOf(options.project(it)));
-        var placed =
-                programIn
-                        .apply(home)
-                        .map(
-                                it ->
-                                        new DeployedSystem(
-                                                model,
-                                                it,
-                                                other ->
-                                                        Manifests.serviceName(
-                                                                system.homeOf(other))));
-        var following = later.stream().flatMap(it -> programIn.apply(it).stream()).toList();
-        placed.ifPresent(
-                it ->
-                        it.warnings(options.deployed(home).kubectl(), following)
-                                .forEach(context.terminal()::warning));
-        return placed;
-    }
-
-    private void refuseValuesOfOneService() {
-        if (undo || !replacedSecrets.isEmpty()) {
+        if ((undo || !replacedSecrets.isEmpty()) && options.services(context).size() > 1) {
             throw Failure.usageError(
                     "--undo and --replace-secret are for one service; run the command in its"
                             + " folder");
         }
-        if (!context.environment().getOrDefault("GDD_DB_URL", "").isEmpty()) {
-            throw Failure.usageError(
-                    "GDD_DB_URL in the environment would give all services one database; put it"
-                            + " into each service's .env.prod, and set GDD_ENV=prod");
+        if (undo) {
+            undo(options.deployed(options.services(context).getFirst()));
+            return 0;
+        }
+        for (var each :
+                new Deployments(context, options, Set.copyOf(replacedSecrets), takeOver)
+                        .checked()) {
+            deploy(each);
+        }
+        return 0;
+    }
+
+    private void undo(DeployedService service) throws InterruptedException {
+        announce(service);
+        if (dryRun) {
+            service.showUndo();
+        } else {
+            service.undo(context.ticker(), Duration.ofSeconds(timeoutSeconds));
         }
     }
 
-    private void deploy(CommandContext home, Optional<DeployedSystem> system)
-            throws InterruptedException {
-        var request = request(home, system);
-        var file = options.file(home);
-        var service = options.deployed(home);
-        context.terminal().line(file.getFileName() + " to " + service.kubectl().target().text());
-        var timeout = Duration.ofSeconds(timeoutSeconds);
-        if (!undo) {
-            guard.check(home, service.kubectl(), options.service(home));
-        }
-        if (undo && dryRun) {
-            service.showUndo();
-        } else if (undo) {
-            service.undo(context.ticker(), timeout);
-        } else if (dryRun) {
+    private void deploy(Deployments.Deployment deployment) throws InterruptedException {
+        var service = deployment.service();
+        var request = deployment.request();
+        announce(service);
+        request.system()
+                .map(it -> it.warnings(service.kubectl(), deployment.later()))
+                .ifPresent(it -> it.forEach(context.terminal()::warning));
+        guard.check(deployment.home(), service.kubectl(), options.service(deployment.home()));
+        if (dryRun) {
             service.showDifference(request);
         } else {
-            service.deploy(request, context.ticker(), timeout);
+            service.deploy(request, context.ticker(), Duration.ofSeconds(timeoutSeconds));
         }
+    }
+
+    private void announce(DeployedService service) {
+        context.terminal().line(service.title() + " to " + service.kubectl().target().text());
     }
 
     private void checkOptions() {
@@ -185,20 +134,5 @@ final class Deploy implements Callable<Integer> {
                     "--replace-secret takes only names; put the values into the environment or the"
                             + " profile");
         }
-    }
-
-    private DeployedService.Request request(CommandContext home, Optional<DeployedSystem> system) {
-        return new DeployedService.Request(
-                options.project(home),
-                context.environment(),
-                Set.copyOf(replacedSecrets),
-                takeOver,
-                !takeOver && hasEarlierDefaults(),
-                system);
-    }
-
-    private boolean hasEarlierDefaults() {
-        return BuildTool.isBuild(context.folder())
-                && !BuildDefaults.binds(StricterRule.DEPLOY_REMOVES_EDITS, context.folder());
     }
 }

@@ -64,6 +64,7 @@ public final class Doudou implements Runnable {
                     Pack.class,
                     Proto.class,
                     Push.class,
+                    Render.class,
                     Run.class,
                     Update.class);
 
@@ -141,8 +142,10 @@ public final class Doudou implements Runnable {
                         .addSubcommand(run)
                         .addSubcommand(new Pack(context))
                         .addSubcommand(new Push(context))
+                        .addSubcommand(new Render(context))
                         .addSubcommand(new CanDeploy(context))
                         .addSubcommand(new Deploy(context))
+                        .addSubcommand(new SecretsCommand(context))
                         .addSubcommand(new Status(context))
                         .addSubcommand(new Logs(context))
                         .addSubcommand(new Monitoring(context))

@@ -1,9 +1,11 @@
 package io.doudou.cli;
 
 import io.doudou.cli.kube.DeployedService;
+import io.doudou.cli.kube.Environment;
 import io.doudou.cli.kube.Kubectl;
 import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.project.BuildTool;
+import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 
 import picocli.CommandLine.Option;
@@ -21,8 +23,8 @@ final class KubeOptions {
             names = {"-k", "--k8sfile"},
             paramLabel = "FILE",
             description = {
-                "The file that describes the service. Default: its _statefulset.yaml if it uses"
-                        + " gossip, else its _deployment.yaml."
+                "The file or folder that describes the service. Default: the folder in deploy that"
+                        + " GDD_ENV names, else its _statefulset.yaml or _deployment.yaml."
             })
     private Optional<String> file = Optional.empty();
 
@@ -59,16 +61,31 @@ final class KubeOptions {
         return Manifests.serviceName(project(context));
     }
 
+    /** The rendered file of an environment, or a single manifest. */
     Path file(CommandContext context) {
-        var chosen =
-                file.map(context::resolve)
-                        .orElseGet(
-                                () ->
-                                        Manifests.chosen(
-                                                project(context),
-                                                service(context),
-                                                context.environment()));
-        return FileTree.require(chosen);
+        var chosen = file.map(context::resolve);
+        if (chosen.isPresent()) {
+            return Environment.at(chosen.get())
+                    .map(Environment::rendered)
+                    .orElseGet(() -> FileTree.require(chosen.get()));
+        }
+        var home = project(context);
+        var environment = Environment.of(home, context.environment());
+        if (environment.exists()) {
+            return environment.rendered();
+        }
+        var others = Environment.all(home);
+        if (others.isEmpty()
+                || Manifests.existing(home, service(context), context.environment()).isPresent()) {
+            return Manifests.chosen(home, service(context), context.environment());
+        }
+        throw new Failure(
+                "%s has no environment %s; set GDD_ENV to %s, or push a new one"
+                        .formatted(
+                                service(context),
+                                environment.name(),
+                                String.join(
+                                        " or ", others.stream().map(Environment::name).toList())));
     }
 
     /** The service that the manifest describes, in the selected cluster. */

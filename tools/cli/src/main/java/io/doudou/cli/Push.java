@@ -1,6 +1,7 @@
 package io.doudou.cli;
 
 import io.doudou.cli.kube.DeclaredOptions;
+import io.doudou.cli.kube.Environment;
 import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.pack.Commit;
 import io.doudou.cli.pack.PackedService;
@@ -8,6 +9,8 @@ import io.doudou.cli.pack.ServiceImage;
 import io.doudou.cli.pack.StaticContent;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Service;
+import io.doudou.cli.upgrade.BuildDefaults;
+import io.doudou.release.StricterRule;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,9 +21,10 @@ import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +37,7 @@ import java.util.stream.Stream;
             "",
             "Needs no Docker. The image has the service's jars, and neither sources nor .env. The",
             "login is that of `docker login`, or --user with DOUDOU_REGISTRY_PASSWORD.",
+            "It renders the environment that GDD_ENV names, with the new image.",
             "At the root of a system, it pushes every service, with one tag.",
             "",
             "  doudou svc push -r registry.example.com/team",
@@ -102,14 +107,53 @@ final class Push implements Callable<Integer> {
     @Override
     public Integer call() {
         var platforms = platforms();
-        var checked = ProjectContracts.buildRelease(context).stream().map(this::checked).toList();
+        var services = ProjectContracts.buildRelease(context);
+        var rendered = services.stream().filter(this::isRendered).toList();
+        var build =
+                Optional.of(services)
+                        .filter(_ -> !rendered.isEmpty())
+                        .map(it -> new SystemBuild(context, it));
+        var checked =
+                services.stream()
+                        .map(
+                                it ->
+                                        rendered.contains(it)
+                                                ? checked(it, build.orElseThrow())
+                                                : checked(it))
+                        .toList();
         var tag = tag();
-        checked.forEach(each -> push(each.service(), each.manifests(), tag, platforms));
+        checked.forEach(each -> push(each, tag, platforms));
         return 0;
     }
 
-    /** A service whose settings can be shipped. */
-    private record Checked(Service service, Manifests manifests) {}
+    /**
+     * A service whose settings can be shipped.
+     *
+     * @param files writes its Kubernetes files for an image
+     */
+    private record Checked(
+            Service service,
+            Optional<Path> staticFolder,
+            Function<String, List<Manifests.Written>> files) {}
+
+    /** A single manifest stays in use until its environment is rendered. */
+    private boolean isRendered(Service service) {
+        var home = service.project().home();
+        return Environment.of(home, context.environment()).exists()
+                || (manifest(home).isEmpty()
+                        && (!Environment.all(home).isEmpty()
+                                || BuildDefaults.binds(
+                                        StricterRule.RENDERED_DEPLOYMENT, context.folder())));
+    }
+
+    private Optional<Path> manifest(Path home) {
+        return Manifests.existing(home, Manifests.serviceName(home), context.environment());
+    }
+
+    private static Checked checked(Service service, SystemBuild build) {
+        var rendering = build.rendering(service);
+        return new Checked(service, rendering.staticFolder(), rendering::write);
+    }
 
     private Checked checked(Service service) {
         var home = service.project().home();
@@ -119,36 +163,42 @@ final class Push implements Callable<Integer> {
                                 home,
                                 name,
                                 context.environment(),
-                                () -> DeclaredOptions.nonSecret(classPath(service)))
-                        .withLive(() -> DeclaredOptions.live(classPath(service)))
+                                () -> options(service, DeclaredOptions::nonSecret))
+                        .withLive(() -> options(service, DeclaredOptions::live))
                         .withDatabase(service.project().usesDatabase());
         var manifests = service.isGateway() ? plain.ofGateway() : plain;
         manifests.check().forEach(context.terminal()::warning);
-        return new Checked(service, manifests);
+        if (manifest(home).isEmpty() && !manifests.uncommitted().isEmpty()) {
+            context.terminal()
+                    .warning(
+                            "the pods get %s from .env, which is for this machine; with doudou.defaults 0.6.0 they do not"
+                                    .formatted(String.join(", ", manifests.uncommitted())));
+        }
+        return new Checked(service, manifests.staticFolder(), manifests::write);
     }
 
-    private void push(Service service, Manifests manifests, String tag, List<String> platforms) {
+    private static Set<String> options(
+            Service service, Function<DeclaredOptions, Set<String>> kind) {
+        try (var options = DeclaredOptions.of(service)) {
+            return kind.apply(options);
+        }
+    }
+
+    private void push(Checked checked, String tag, List<String> platforms) {
+        var service = checked.service();
         var home = service.project().home();
         var name = Manifests.serviceName(home);
         // The class cache needs --runtime: it is valid only for the exact JVM that created it.
         var packed = packing.pack(context, service, name, packing.hasRuntime());
         var image = repository.replaceFirst("/+$", "") + "/" + prefix + name + ":" + tag;
         var options = new ArrayList<>(options(service, packed, image, platforms));
-        manifests
-                .staticFolder()
+        checked.staticFolder()
                 .map(folder -> new ServiceImage(packed).options(new StaticContent(folder)))
                 .ifPresent(options::addAll);
         var digest = new ImageProgram(context).push(image, options);
         context.terminal().line("  " + digest);
         // With the digest, a tag that is pushed again changes the files, and so is rolled out.
-        for (var file : manifests.write(image + "@" + digest)) {
-            var change = file.change().toString().toLowerCase(Locale.ROOT);
-            context.terminal().line("  " + change + " " + context.shown(home, file.file()));
-        }
-    }
-
-    private static List<Path> classPath(Service service) {
-        return Stream.concat(service.ownClasses().stream(), service.jars().stream()).toList();
+        SystemBuild.print(context, home, checked.files().apply(image + "@" + digest));
     }
 
     private List<String> platforms() {

@@ -23,6 +23,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -176,6 +179,30 @@ class CanDeployTest {
                     "does not tell its contracts",
                     "sales/sender",
                     "each event is handled twice");
+        }
+    }
+
+    @Test
+    void aGatewayThatHasForwardedCallsMakesNoVerdictUnknown() throws Exception {
+        var service =
+                shop.project(ORDERS, "public interface Orders", "@Public public interface Orders");
+        try (var other = new ShopVersions(folder);
+                var client = HttpClient.newHttpClient()) {
+            other.start(service, Map.of());
+            var gateway =
+                    other.start(other.project("io.doudou.gateway.Gateway.on(app);"), Map.of());
+            var request =
+                    HttpRequest.newBuilder(URI.create(gateway.address() + "/order?id=1")).build();
+            eventually(
+                    () ->
+                            client.sendAsync(request, HttpResponse.BodyHandlers.discarding())
+                                            .join()
+                                            .statusCode()
+                                    != 404);
+            other.start(service, Map.of());
+            eventually(() -> other.canDeploy(service).output().contains("3 running nodes"));
+
+            assertAnswer(other.canDeploy(service), 0, "Yes");
         }
     }
 

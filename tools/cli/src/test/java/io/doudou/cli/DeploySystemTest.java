@@ -56,8 +56,10 @@ class DeploySystemTest {
                 "orders/src/main/java/shop/orders/service/Main.java",
                 "return app",
                 "shop.catalog.CatalogClient.of(app); $0");
-        assertThat(doudou("orders", "svc deploy"))
-                .contains("catalog was deployed with other callers");
+        assertThat(kubelet.admits("default", "orders", "catalog")).isFalse();
+
+        assertThat(doudou("orders", "svc deploy")).doesNotContain("was deployed without");
+        assertThat(kubelet.admits("default", "orders", "catalog")).isTrue();
     }
 
     private void createAndPush() throws IOException {

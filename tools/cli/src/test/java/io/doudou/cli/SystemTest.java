@@ -287,7 +287,7 @@ class SystemTest {
         } finally {
             System.clearProperty("doudou.image");
         }
-        assertThat(root.resolve("orders/orders_statefulset.yaml"))
+        assertThat(root.resolve("orders/deploy/default/rendered.yaml"))
                 .content()
                 .contains("GDD_MEM_SEED: \"orders-headless,catalog-headless\"")
                 .doesNotContain("127.0.0.1");
@@ -298,6 +298,7 @@ class SystemTest {
                         .stub(
                                 "annotate",
                                 "{\"kind\": \"ConfigMap\", \"metadata\": {\"name\": \"any\"}},")
+                        .stub("auth", "")
                         .stub("get", "")
                         .stub("diff", "")
                         .stub("apply", "");
@@ -305,7 +306,7 @@ class SystemTest {
 
         assertThat(deployed.status()).as(deployed.output()).isZero();
         assertThat(deployed.output())
-                .containsSubsequence("catalog_statefulset.yaml to", "orders_statefulset.yaml to");
+                .containsSubsequence("catalog (default) to", "orders (default) to");
     }
 
     @Test

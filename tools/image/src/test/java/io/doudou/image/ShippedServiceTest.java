@@ -106,7 +106,7 @@ class ShippedServiceTest {
 
         assertThat(project.sent()).isLessThan(CHANGE_BYTES_MAX);
         assertThat(project.digest("changed")).isNotEqualTo(digest);
-        assertThat(project.home().resolve("shop_deployment.yaml"))
+        assertThat(project.home().resolve("deploy/default/rendered.yaml"))
                 .content()
                 .contains("shop:changed@" + project.digest("changed"));
     }

@@ -49,6 +49,10 @@ final class DeployedShop implements AutoCloseable {
                     "GDD_CLIENT_CONNECT_TIMEOUT=1m",
                     "GDD_DB_CONNECTION_TIMEOUT=1m");
 
+    private static final String ONE_NODE =
+            "[{target: {kind: StatefulSet}, patch: '{kind: StatefulSet, metadata: {name: any},"
+                    + " spec: {replicas: 1}}'}]";
+
     private final InstalledRelease user;
     private final Path shop;
     private final Path folder;
@@ -82,7 +86,8 @@ final class DeployedShop implements AutoCloseable {
                             cluster,
                             "doudou svc push --insecure --base scratch -r " + listen(registry));
         }
-        var _ = run(cluster, "sed -i 's/replicas: .*/replicas: 1/' */*.yaml");
+        var edits = shop.resolve("deploy/prod/common/kustomization.yaml");
+        Files.writeString(edits, Files.readString(edits).replace("[]", ONE_NODE));
         var _ = run(cluster, "doudou svc pack --no-cache");
         rollOut(cluster, ".");
     }
@@ -104,6 +109,15 @@ final class DeployedShop implements AutoCloseable {
                         file.toString()));
         registry.awaitPort(port);
         return "127.0.0.1:" + port + "/shop";
+    }
+
+    /** Adds a line to the profile of a service, and renders its files. */
+    void set(ControlPlane cluster, String service, String line) throws Exception {
+        var _ =
+                run(
+                        cluster,
+                        "cd %s && echo %s >>.env.prod && doudou svc render"
+                                .formatted(service, line));
     }
 
     /** Runs {@code svc deploy} in a folder of the shop. Pods count as ready before they run. */

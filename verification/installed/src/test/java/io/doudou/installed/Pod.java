@@ -61,6 +61,7 @@ record Pod(JsonNode json, JsonNode objects, String address) {
         }
         return switch (variable.at("/valueFrom/fieldRef/fieldPath").asText()) {
             case "metadata.name" -> json.at("/metadata/name").asText();
+            case "metadata.namespace" -> json.at("/metadata/namespace").asText();
             case "status.podIP" -> address;
             case "" ->
                     REFERENCE

@@ -5,6 +5,7 @@ import static io.doudou.testkit.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.cli.kube.ControlPlane;
+import io.doudou.cli.kube.Kubelet;
 import io.doudou.testkit.ServerProcess;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -65,8 +66,9 @@ class ShopScenarioTest {
         // Each of these builds the shop, so it needs the time limit of a program for itself.
         user.doudou(shop, "ddl", "migration", "start");
         user.doudou(shop, "svc", "contract");
-        Files.writeString(
-                shop.resolve("shipping/.env"), "PACKING_DELAY=1s\n", StandardOpenOption.APPEND);
+        for (var file : List.of("shipping/.env", "shipping/.env.example")) {
+            Files.writeString(shop.resolve(file), "PACKING_DELAY=1s\n", StandardOpenOption.APPEND);
+        }
         testOutput =
                 user.run(
                         shop.resolve("shipping"),
@@ -111,9 +113,18 @@ class ShopScenarioTest {
         try (var production = new DeployedShop(user, shop, folder)) {
             try (var cluster = new ControlPlane(clusterFolder)) {
                 production.deploy(cluster);
-                var callers = "jsonpath={.spec.ingress[*].from[*]..values[*]}";
-                assertThat(cluster.kubectl("get", "netpol", "catalog-system", "-o", callers))
-                        .isEqualTo("catalog gateway orders");
+                try (var kubelet = new Kubelet(cluster)) {
+                    assertThat(
+                                    List.of(
+                                            "accounts",
+                                            "catalog",
+                                            "gateway",
+                                            "orders",
+                                            "payments",
+                                            "shipping"))
+                            .filteredOn(it -> kubelet.admits("default", it, "catalog"))
+                            .containsExactly("catalog", "gateway", "orders");
+                }
                 var versions = "jsonpath={.items[*].metadata.uid} {.items[*].data}";
                 var before = cluster.kubectl("get", "pod,secret", "-o", versions);
                 production.rollOut(cluster, "orders");
@@ -150,10 +161,7 @@ class ShopScenarioTest {
 
     private static void changeALiveSetting(DeployedShop production, ControlPlane cluster)
             throws Exception {
-        var file = shop.resolve("orders/orders_statefulset.yaml");
-        Files.writeString(
-                file,
-                Files.readString(file).replace("# GDD_RATE_CALLER:", "GDD_RATE_CALLER: 999/s"));
+        production.set(cluster, "orders", "GDD_RATE_CALLER=999/s");
         production.rollOut(cluster, "orders");
         assertThat(
                         cluster.kubectl(

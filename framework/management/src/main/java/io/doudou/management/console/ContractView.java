@@ -64,6 +64,7 @@ final class ContractView {
         var node =
                 Untrusted.copy(content, "hasMain", "recording", "hasQueues", "httpOnly")
                         .put("node", answer.node())
+                        .put("gateway", answer.json().at("gateway").isTrue())
                         .put("contracts", Json.texts(own));
         node.put("services", Untrusted.copyEach(answer.json(), "services", "name", "version"));
         node.put("queues", Untrusted.copyEach(content, "queues", "queue", "topic", "backlog"));

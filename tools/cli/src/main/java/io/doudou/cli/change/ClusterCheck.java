@@ -150,7 +150,8 @@ public final class ClusterCheck {
 
     private void checkClient(RunningProgram caller, String name, List<Section> meant) {
         var builtWith = Sections.matching(caller.sections(), meant);
-        if (builtWith.isEmpty()) {
+        // A gateway only forwards, and checkServed reports the harm to its callers.
+        if (builtWith.isEmpty() && !caller.isGateway()) {
             report.unknown(caller.title(), "calls " + name + " without its contract");
         }
         var present =

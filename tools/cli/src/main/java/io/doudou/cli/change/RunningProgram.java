@@ -56,6 +56,11 @@ record RunningProgram(List<Json> nodes, List<Section> sections) {
         return holds("httpOnly");
     }
 
+    /** Whether it forwards the requests of others. */
+    boolean isGateway() {
+        return holds("gateway");
+    }
+
     /** Whether it knows what it calls and publishes. */
     boolean isRecording() {
         return holds("recording");

@@ -2,7 +2,9 @@ package io.doudou.cli.kube;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -38,6 +40,25 @@ final class ContainerSettings {
         this.tree = tree;
         this.container = container;
         this.secrets = secrets;
+    }
+
+    /** Those of a service's container, without any Secret. */
+    static ContainerSettings of(ManifestTree tree, String service) {
+        return new ContainerSettings(tree, tree.container(service), NO_SECRETS);
+    }
+
+    /** All variables and live settings whose values the manifest has. */
+    Map<String, String> texts() {
+        var inMaps =
+                tree.objects("ConfigMap").stream().flatMap(it -> it.at("data").keys().stream());
+        var inPod = container.at("env").items().stream().map(it -> it.at("name").text());
+        var texts = new TreeMap<String, String>();
+        for (var name : Stream.concat(inMaps, inPod).toList()) {
+            if (get(name).orElse(null) instanceof Text(var text)) {
+                texts.put(name, text);
+            }
+        }
+        return texts;
     }
 
     /** The names of the probes at the service's port that leave their scheme to the default. */

@@ -2,6 +2,8 @@ package io.doudou.cli.kube;
 
 import io.doudou.cli.kube.Plan.KeptEdits;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.Service;
+import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.time.Ticker;
 
@@ -33,7 +35,9 @@ public final class DeployedService {
      * @param replacedSecrets the keys whose values in the cluster are replaced
      * @param takesOver whether objects of other owners become those of this service
      * @param keepsEdits whether settings that were added by hand stay
+     * @param isStrict whether the defaults have {@link StricterRule#RENDERED_DEPLOYMENT}
      * @param system that of the service, if its settings are derived
+     * @param program the built service, whose options the values are checked against
      */
     public record Request(
             Path project,
@@ -41,7 +45,9 @@ public final class DeployedService {
             Set<String> replacedSecrets,
             boolean takesOver,
             boolean keepsEdits,
-            Optional<DeployedSystem> system) {}
+            boolean isStrict,
+            Optional<DeployedSystem> system,
+            Optional<Service> program) {}
 
     /**
      * @param service the name of its ConfigMap and Secret
@@ -75,15 +81,13 @@ public final class DeployedService {
      */
     public void deploy(Request request, Ticker ticker, Duration timeout)
             throws InterruptedException {
-        var keys = keys(request);
-        var plan = checkedPlan(request, keys);
-        var secrets = secrets(request, keys);
-        var changes = secrets.changes(plan.existing());
+        var plan = checkedPlan(request, false);
+        var changes = secrets(request, plan.wanted(), plan.existing());
         var hasChanged =
                 new Reconciliation(plan, false, kubectl, terminal)
                         .run(
-                                String.valueOf(file.path().getFileName()),
-                                () -> changes.forEach(secrets::apply),
+                                title(),
+                                () -> changes.forEach(this::apply),
                                 new Rollout(kubectl, terminal, ticker, timeout));
         if (!hasChanged) {
             terminal.line("Nothing has changed since the last deployment.");
@@ -92,67 +96,167 @@ public final class DeployedService {
                 && Workload.in(plan.wanted()).stream().anyMatch(it -> it.desiredReplicas() == 1)) {
             terminal.line(
                     "With one node, maintenance of its machine interrupts the service; see replicas"
-                            + " in the file.");
+                            + " in "
+                            + (file.isRendered() ? "kustomization.yaml." : "the file."));
         }
     }
 
     /** Shows what {@link #deploy} would change, and changes nothing. */
     public void showDifference(Request request) {
-        var keys = keys(request);
-        var plan = checkedPlan(request, keys);
-        var changes = secrets(request, keys).changes(plan.existing());
+        var plan = checkedPlan(request, true);
+        var changes = secrets(request, plan.wanted(), plan.existing());
         changes.forEach(change -> terminal.line("New: " + change));
         if (!new Reconciliation(plan, false, kubectl, terminal).show() && changes.isEmpty()) {
             terminal.line("The cluster matches the file.");
         }
     }
 
-    private Optional<StoredKeys> keys(Request request) {
-        return request.system().map(it -> StoredKeys.read(it.keysName(), kubectl));
+    /** Names the files: {@code usersvc_deployment.yaml}, or {@code usersvc (prod)}. */
+    public String title() {
+        return Environment.at(file.path())
+                .map(it -> service + " (" + it.name() + ")")
+                .orElseGet(() -> String.valueOf(file.path().getFileName()));
     }
 
-    private Plan checkedPlan(Request request, Optional<StoredKeys> keys) {
-        var namespace = kubectl.target().namespace();
+    /** Stops if the files are out of date, or have a wrong value. Needs no cluster. */
+    public void check(Request request) {
+        new DeploymentChecks(file, service, request, terminal).ofFiles();
+    }
+
+    /** Creates the Secrets and keys that the pods need and the cluster lacks, and nothing else. */
+    public void createSecrets(Request request) {
+        var objects = checkedObjects(request, false);
+        var workloads = objects.stream().filter(KubeObject::isWorkload).toList();
+        var running = new ArrayList<>(kubectl.get(workloads));
+        running.addAll(kubectl.get(objects.stream().filter(it -> it.is("ConfigMap")).toList()));
+        var changes = secrets(request, objects, running);
+        changes.forEach(this::apply);
+        if (changes.isEmpty()) {
+            terminal.line("The cluster has all Secrets of " + service + ".");
+        }
+    }
+
+    /** Replaces the key with which the running service signs its calls. */
+    public void rotateIdentity(Ticker ticker, Duration timeout) throws InterruptedException {
+        var live = kubectl.get(file.objects().stream().filter(KubeObject::isWorkload).toList());
+        var _ = workloads(live);
+        var member =
+                SystemMember.of(live)
+                        .orElseThrow(
+                                () ->
+                                        new Failure(
+                                                "%s has no identity in a system; if it belongs to one, deploy it with this release first"
+                                                        .formatted(service)));
+        new IdentityRotation(
+                        member, kubectl, terminal, new Rollout(kubectl, terminal, ticker, timeout))
+                .run();
+    }
+
+    private List<KubeObject> checkedObjects(Request request, boolean isDryRun) {
         var objects =
                 request.system()
-                        .flatMap(
-                                system ->
-                                        keys.map(
-                                                it ->
-                                                        system.objects(
-                                                                file,
-                                                                PodSettings.ofProfile(
-                                                                        request.project(),
-                                                                        request.environment()),
-                                                                it.keys(),
-                                                                namespace)));
-        var scraping = new Scraping(file, service, kubectl, terminal).objects();
-        var plan =
-                plan(
-                        Stream.concat(objects.orElse(file.objects()).stream(), scraping.stream())
-                                .toList(),
-                        request.keepsEdits() ? KeptEdits.ALL : KeptEdits.NONE);
+                        .filter(_ -> !file.isRendered())
+                        .map(
+                                it ->
+                                        it.objects(
+                                                file,
+                                                PodSettings.ofProfile(
+                                                        request.project(), request.environment())))
+                        .orElse(file.objects());
+        new DeploymentChecks(file, service, request, terminal)
+                .ofCluster(objects, kubectl, isDryRun);
+        return objects;
+    }
+
+    private Plan checkedPlan(Request request, boolean isDryRun) {
+        var objects = new ArrayList<>(checkedObjects(request, isDryRun));
+        objects.addAll(scraping().objects());
+        var kept = request.keepsEdits() ? KeptEdits.ALL : KeptEdits.NONE;
+        var plan = new Plan(objects, history(objects, true), ownership, kept, kubectl);
         if (!request.takesOver()) {
             plan.requireOwn();
             plan.requireNoInheritedEdits();
+            requireNoSwitchedSettings(plan);
         }
         return plan;
     }
 
-    private Plan plan() {
-        return plan(file.objects(), KeptEdits.AS_BEFORE);
+    /** Such a switch may be all that keeps a bad feature off. */
+    private void requireNoSwitchedSettings(Plan plan) {
+        var names = new LiveSwitches(plan).overwritten();
+        if (file.isRendered() && !names.isEmpty()) {
+            throw new Failure(
+                    "%s was switched in the cluster to another value than the files have; put that into the profile, or overwrite it with --take-over"
+                            .formatted(String.join(", ", names)));
+        }
     }
 
-    private Plan plan(List<KubeObject> objects, KeptEdits kept) {
-        return new Plan(
-                objects, History.read(ownership.owner(), kubectl), ownership, kept, kubectl);
+    private Scraping scraping() {
+        return new Scraping(file, service, kubectl, terminal);
     }
 
-    private PodSecrets secrets(Request request, Optional<StoredKeys> keys) {
-        var settings = new PodSettings(request.project(), request.environment());
-        settings.requireProfile();
-        return new PodSecrets(
-                file.path(), service, settings, request.replacedSecrets(), keys, kubectl, terminal);
+    private Plan plan(boolean staysDeployed) {
+        var history = history(file.objects(), staysDeployed);
+        return new Plan(file.objects(), history, ownership, KeptEdits.AS_BEFORE, kubectl);
+    }
+
+    /**
+     * In a system, also with the derived objects that another tool or release has applied.
+     *
+     * @param staysDeployed whether callers may still need the policy of release 0.5.0
+     */
+    private History history(List<KubeObject> objects, boolean staysDeployed) {
+        var history = History.read(ownership.owner(), kubectl);
+        if (SystemFolder.around(file.path()).isEmpty()) {
+            return history;
+        }
+        var earlier = new EarlierWiring(service);
+        var labels = "--selector=app=" + service + "," + PodSecrets.MANAGED_BY + "=doudou";
+        var kinds =
+                kubectl.may("list", "networkpolicies")
+                        ? "configmaps,networkpolicies"
+                        : "configmaps";
+        var derived = new ArrayList<>(KubeObject.in(kubectl.json("get", kinds, labels)));
+        var spared =
+                earlier.policy()
+                        .findIn(derived)
+                        .filter(it -> staysDeployed && earlier.isNeeded(it, kubectl));
+        derived.add(earlier.secret());
+        return history.mapped(it -> earlier.converted(it, objects))
+                .knowing(derived, spared.stream().toList());
+    }
+
+    private List<PodSecrets.Change> secrets(
+            Request request, List<KubeObject> wanted, List<KubeObject> running) {
+        var keys = StoredKeys.of(wanted, kubectl);
+        var secrets =
+                new PodSecrets(
+                        file,
+                        service,
+                        settings(request),
+                        request.replacedSecrets(),
+                        keys,
+                        kubectl,
+                        terminal);
+        return Stream.concat(secrets.changes(running).stream(), scraping().login().stream())
+                .toList();
+    }
+
+    private PodSettings settings(Request request) {
+        var environment = Environment.at(file.path());
+        if (environment.isEmpty()) {
+            var settings = new PodSettings(request.project(), request.environment());
+            settings.requireProfile();
+            return settings;
+        }
+        var home = environment.get().home();
+        return environment.get().missingFiles().isEmpty()
+                ? PodSettings.committed(home, environment.get().profile(), request.environment())
+                : PodSettings.withoutFiles(home, request.environment());
+    }
+
+    private void apply(PodSecrets.Change change) {
+        PodSecrets.apply(change, service, kubectl, terminal);
     }
 
     /**
@@ -161,10 +265,19 @@ public final class DeployedService {
      * @throws Failure when there is none
      */
     public void undo(Ticker ticker, Duration timeout) throws InterruptedException {
-        var present = plan();
+        var present = plan(true);
         var rollout = new Rollout(kubectl, terminal, ticker, timeout);
         if (present.history().exists()) {
-            rollback(present).run("the last revision that worked", () -> {}, rollout);
+            var plan = rollback(present);
+            var missing =
+                    StoredKeys.of(plan.wanted(), kubectl)
+                            .map(StoredKeys::changes)
+                            .orElse(List.of());
+            new Reconciliation(plan, true, kubectl, terminal)
+                    .run(
+                            "the last revision that worked",
+                            () -> missing.forEach(this::apply),
+                            rollout);
             return;
         }
         for (var workload : withoutHistory(present)) {
@@ -175,7 +288,7 @@ public final class DeployedService {
 
     /** Shows what {@link #undo} would change, and changes nothing. */
     public void showUndo() {
-        var present = plan();
+        var present = plan(true);
         if (!present.history().exists()) {
             withoutHistory(present)
                     .forEach(
@@ -186,13 +299,17 @@ public final class DeployedService {
                                                     "undo",
                                                     it.reference(),
                                                     "--dry-run=client")));
-        } else if (!rollback(present).show()) {
+        } else if (!new Reconciliation(rollback(present), true, kubectl, terminal).show()) {
             terminal.line("The cluster matches the last revision that worked.");
         }
     }
 
-    private Reconciliation rollback(Plan present) {
-        var history = present.history().before(present.own());
+    private Plan rollback(Plan present) {
+        var own = present.own();
+        var history =
+                present.history()
+                        .mapped(it -> new EarlierWiring(service).converted(it, own))
+                        .before(own);
         if (history.revisions().isEmpty()) {
             throw new Failure(
                     "no earlier revision of %s is known to have worked; correct the file, and deploy it"
@@ -202,12 +319,16 @@ public final class DeployedService {
                 new Plan(history.lastWorking(), history, ownership, KeptEdits.AS_BEFORE, kubectl);
         plan.requireOwn();
         plan.existing().stream()
-                .filter(it -> it.is("ConfigMap"))
+                .filter(
+                        it ->
+                                it.is("ConfigMap")
+                                        && !SettingsStamp.isLive(it)
+                                        && !it.name().equals(service + "-lists"))
                 .forEach(
                         live ->
                                 nameRestoredSettings(
                                         live, live.findIn(plan.wanted()).orElseThrow()));
-        return new Reconciliation(plan, true, kubectl, terminal);
+        return plan;
     }
 
     /** One of them may be a login. */
@@ -250,7 +371,7 @@ public final class DeployedService {
 
     /** The objects that {@link #remove} deletes. Warns of the manifest's objects that it leaves. */
     public List<String> names() {
-        var plan = plan();
+        var plan = plan(false);
         var removable = removable(plan);
         plan.existing().stream()
                 .filter(it -> !it.isIn(removable))
@@ -265,7 +386,7 @@ public final class DeployedService {
     /** Removes the service, and waits until the last node has ended. */
     public void remove() {
         try (var step = terminal.step("Removing " + service)) {
-            kubectl.delete(removable(plan()), REMOVAL_TIMEOUT);
+            kubectl.delete(removable(plan(false)), REMOVAL_TIMEOUT);
             step.done();
         }
     }
@@ -273,7 +394,9 @@ public final class DeployedService {
     private List<KubeObject> removable(Plan plan) {
         var objects = new ArrayList<>(plan.own());
         var labels = "--selector=app=" + service + "," + PodSecrets.MANAGED_BY + "=doudou";
-        objects.addAll(KubeObject.in(kubectl.json("get", "secret", labels)));
+        KubeObject.in(kubectl.json("get", "secret", labels)).stream()
+                .filter(it -> !it.isIn(plan.own()))
+                .forEach(objects::add);
         var others = kubectl.workloads().stream().filter(it -> !it.isIn(objects)).toList();
         var needed = SettingsStamp.sources(others);
         objects.removeIf(it -> it.isIn(needed) || (it.is("Namespace") && !others.isEmpty()));

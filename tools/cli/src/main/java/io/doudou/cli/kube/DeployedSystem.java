@@ -1,7 +1,5 @@
 package io.doudou.cli.kube;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.doudou.codec.tree.Json;
 import io.doudou.system.SystemKeys;
 import io.doudou.system.SystemModel;
@@ -10,259 +8,249 @@ import io.doudou.system.SystemProgram;
 import io.doudou.system.SystemProgram.Trait;
 import io.doudou.system.Wiring;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Base64;
+import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Adds to the objects of a program's manifest what follows from the model of its system: a
- * ConfigMap and a Secret with its derived settings, and a policy that admits its callers. The pods
- * read those settings first, so that their own win.
+ * Adds to the objects of a program what follows from the model of its system: {@linkplain WiredPods
+ * variables}, and the policies for its connections. It needs neither a cluster nor a key.
  *
- * @param pods the name in Kubernetes of each program
+ * <p>A policy belongs to the program whose code needs the connection, so deploying another program
+ * from any commit cannot remove it. That is the caller for a call, and also the receiver for public
+ * routes and for events.
+ *
+ * @param homes the folder of each program
  */
 public record DeployedSystem(
-        SystemModel model, SystemProgram program, Function<SystemProgram, String> pods) {
+        SystemModel model, SystemProgram program, Function<SystemProgram, Path> homes) {
 
-    private static final String SUFFIX = "-system";
-    private static final String POD = "DOUDOU_POD";
-    private static final String[] FACTS = {"metadata", "annotations", "doudou.io/system"};
-
-    /** The Secret with all keys of the system. No pod reads it. */
-    String keysName() {
-        return "doudou-system."
-                + model.name()
-                        .toLowerCase(Locale.ROOT)
-                        .replaceAll("[^a-z0-9]+", "-")
-                        .replaceAll("^-|-$", "");
-    }
-
-    /**
-     * The objects of a manifest, and the derived ones.
-     *
-     * @param own the settings that the user has chosen
-     */
-    List<KubeObject> objects(
-            ManifestFile file, PodSettings own, SystemKeys keys, String namespace) {
+    /** The objects of a manifest, and the derived ones. */
+    List<KubeObject> objects(ManifestFile file, PodSettings own) {
         var workload = file.objects().stream().filter(KubeObject::isWorkload).findFirst();
         if (workload.isEmpty()) {
             return file.objects();
         }
-        var variables =
-                new TreeMap<>(
-                        new Wiring(model, keys)
-                                .of(program, place(file, own, workload.get(), namespace)));
-        var traces = Optional.ofNullable(variables.remove(Wiring.TRACE_NAMES));
-        var objects = new ArrayList<>(List.of(configMap(variables), secret(variables)));
+        var pods = new WiredPods(member(program), name(), variables(file, own, workload.get()));
+        var objects = new ArrayList<>(pods.in(file.objects()));
+        var owner = file.owner(name());
         // A policy would isolate pods that have none.
         if (file.objects().stream().anyMatch(it -> it.is("NetworkPolicy"))
                 && !program.has(Trait.GATEWAY)) {
-            objects.add(policy(workload.get()));
+            var selector = workload.get().json().at("spec", "selector");
+            objects.add(policy(owner + ".inbound", selector, senders()));
         }
-        var all = new ArrayList<>(file.objects());
-        all.replaceAll(it -> it.isWorkload() ? withSettings(it, traces) : it);
-        all.addAll(objects);
-        return all;
+        for (var callee : callees()) {
+            var selector = Json.object().put("matchLabels", Json.object().put("app", callee));
+            objects.add(policy(owner + ".to." + callee, selector, List.of(name())));
+        }
+        return objects;
     }
 
-    private Wiring.Place place(
-            ManifestFile file, PodSettings own, KubeObject workload, String namespace) {
-        var manifest = ManifestSettings.read(file.path());
-        var container =
-                new ContainerSettings(
-                        manifest.tree(),
-                        manifest.tree().container(name()),
-                        ContainerSettings.NO_SECRETS);
+    private SystemMember member(SystemProgram of) {
+        return new SystemMember(model.name(), of.name());
+    }
+
+    private Map<String, String> variables(ManifestFile file, PodSettings own, KubeObject workload) {
+        var variables = new TreeMap<>(derived(program, place(file.settings(), own, workload)));
+        // A key of the user's replaces the derived key of the same program, which may have leaked.
+        var key = SystemOptions.CALLERS.key();
+        var callers = new ArrayList<>(WiredPods.programsIn(variables.getOrDefault(key, "")));
+        callers.removeAll(
+                WiredPods.programsIn(ContainerSettings.of(file.tree().get(), name()).text(key)));
+        variables.compute(key, (_, _) -> callers.isEmpty() ? null : String.join(",", callers));
+        return variables;
+    }
+
+    private Map<String, String> derived(SystemProgram of, Wiring.Place place) {
+        return new Wiring(model, new SystemKeys(Map.of())).of(of, place);
+    }
+
+    private Wiring.Place place(ManifestSettings manifest, PodSettings own, KubeObject workload) {
+        var container = ContainerSettings.of(manifest.tree(), name());
         Predicate<String> has =
                 name ->
                         container
                                 .get(name)
                                 .filter(it -> !it.equals(new ContainerSettings.Text("")))
                                 .isPresent();
-        var image = container(workload).at("image").text().replaceFirst("@.*", "");
+        var image = workload.container(name()).at("image").text().replaceFirst("@.*", "");
         return new Wiring.Place(
                 image.matches(".*:[\\w.-]+")
                         ? image.substring(image.lastIndexOf(':') + 1)
                         : "latest",
-                "$(" + POD + ")",
-                has.test("GDD_CLIENT_TRUST") ? hostNames(namespace) : List.of(),
+                "$(" + WiredPods.POD + ")",
+                has.test("GDD_CLIENT_TRUST") ? hostNames() : List.of(),
                 Stream.of(
                                 PodSettings.MANAGE_PASS,
                                 PodSettings.MANAGE_PASS + PodSettings.FILE,
                                 PodSettings.MANAGE_ROLE)
                         .anyMatch(has),
                 name ->
-                        manifest.provides(name)
-                                || own.shipped().containsKey(name)
-                                || own.isFromFile(name));
+                        !WiredPods.LISTS.contains(name)
+                                && (manifest.provides(name)
+                                        || own.shipped().containsKey(name)
+                                        || own.isFromFile(name)));
     }
 
-    private List<String> hostNames(String namespace) {
+    private List<String> hostNames() {
+        var domain = ".$(" + WiredPods.NAMESPACE + ").svc";
         return model.programs().stream()
-                .map(pods)
-                .flatMap(
-                        name ->
-                                Stream.of(
-                                        name,
-                                        name + "." + namespace + ".svc",
-                                        name + "." + namespace + ".svc.cluster.local"))
+                .map(this::nameOf)
+                .flatMap(name -> Stream.of(name, name + domain, name + domain + ".cluster.local"))
                 .toList();
     }
 
     private String name() {
-        return pods.apply(program);
+        return nameOf(program);
     }
 
-    private KubeObject configMap(Map<String, String> variables) {
-        var data = Json.object();
-        variables.entrySet().stream()
-                .filter(it -> !isSecret(it.getKey()))
-                .forEach(it -> data.put(it.getKey(), it.getValue()));
-        var map = derived("v1", "ConfigMap").with(Json.of(facts(program)), FACTS);
-        return data.isEmpty() ? map : map.with(data, "data");
+    private String nameOf(SystemProgram other) {
+        return Manifests.serviceName(homes.apply(other));
     }
 
-    private KubeObject secret(Map<String, String> variables) {
-        var data = Json.object();
-        variables.entrySet().stream()
-                .filter(it -> isSecret(it.getKey()))
-                .forEach(
+    /** The programs that reach this one because of its own routes and subscriptions. */
+    private List<String> senders() {
+        var ofAnyCaller = Set.of(Trait.UNKNOWN_CALLS);
+        var callee = without(program, program.calls(), Set.of(Trait.ISSUER));
+        return model.programs().stream()
+                .filter(
                         it ->
-                                data.put(
-                                        it.getKey(),
-                                        Base64.getEncoder()
-                                                .encodeToString(it.getValue().getBytes(UTF_8))));
-        return derived("v1", "Secret").with(data, "data");
+                                it.equals(program)
+                                        || mayReach(without(it, Set.of(), ofAnyCaller), callee))
+                .map(this::nameOf)
+                .toList();
     }
 
-    private static boolean isSecret(String name) {
-        return name.equals(Wiring.CONSOLE_KEY)
-                || SystemOptions.ALL.stream()
-                        .anyMatch(it -> it.key().equals(name) && it.isSecret());
+    private static SystemProgram without(SystemProgram it, Set<String> calls, Set<Trait> dropped) {
+        var traits = new HashSet<>(it.traits());
+        traits.removeAll(dropped);
+        return new SystemProgram(
+                it.name(), it.services(), calls, it.routes(), it.admits(), it.events(), traits);
     }
 
-    private KubeObject derived(String version, String kind) {
-        var labels = Json.object().put("app", name()).put(PodSecrets.MANAGED_BY, "doudou");
-        return KubeObject.named(version, kind, name() + SUFFIX).with(labels, "metadata", "labels");
+    private boolean mayReach(SystemProgram caller, SystemProgram callee) {
+        return !new SystemModel(model.name(), List.of(caller)).callersOf(callee).isEmpty();
     }
 
-    /** Policies only add to each other, so the file's own can admit further callers. */
-    private KubeObject policy(KubeObject workload) {
-        var callers =
+    private List<String> callees() {
+        return model.programs().stream()
+                .filter(it -> !it.equals(program) && !it.has(Trait.GATEWAY))
+                .filter(it -> mayReach(program, it) && !isOpen(it))
+                .map(this::nameOf)
+                .toList();
+    }
+
+    /** Whether the user has taken the policy out of the program's single manifests. */
+    private boolean isOpen(SystemProgram other) {
+        var home = homes.apply(other);
+        var trees =
+                Stream.of(
+                                Manifests.deployment(home, nameOf(other)),
+                                Manifests.statefulSet(home, nameOf(other)))
+                        .filter(Files::exists)
+                        .flatMap(file -> ManifestTree.readToEdit(file).stream());
+        return trees.anyMatch(it -> it.objects("NetworkPolicy").isEmpty());
+    }
+
+    /** Policies only add to each other, so the user's own can admit further callers. */
+    private KubeObject policy(String name, Json receivers, List<String> senders) {
+        var apps =
                 Json.object()
                         .put("key", "app")
                         .put("operator", "In")
-                        .put(
-                                "values",
-                                Json.texts(model.callersOf(program).stream().map(pods).toList()));
+                        .put("values", Json.texts(senders));
         var from =
                 Json.object()
-                        .put(
-                                "podSelector",
-                                Json.object().put("matchExpressions", List.of(callers)));
+                        .put("podSelector", Json.object().put("matchExpressions", List.of(apps)));
         var rule =
                 Json.object()
                         .put("from", List.of(from))
                         .put("ports", List.of(Json.object().put("port", "http")));
         var spec =
                 Json.object()
-                        .put("podSelector", workload.json().at("spec", "selector"))
+                        .put("podSelector", receivers)
                         .put("policyTypes", Json.texts(List.of("Ingress")))
                         .put("ingress", List.of(rule));
-        return derived("networking.k8s.io/v1", "NetworkPolicy").with(spec, "spec");
+        return WiredPods.derived("networking.k8s.io/v1", "NetworkPolicy", name, name())
+                .with(spec, "spec");
     }
 
-    private Json container(KubeObject workload) {
-        var all = workload.podSpec().at("containers").elements();
-        return all.stream()
-                .filter(it -> it.at("name").text().equals(name()))
-                .findFirst()
-                .or(() -> all.stream().findFirst())
-                .orElse(Json.object());
+    /** Whether another program signs the system's tokens, and this one does not. */
+    boolean hasOtherIssuer() {
+        return !program.has(Trait.ISSUER)
+                && model.programs().stream().anyMatch(it -> it.has(Trait.ISSUER));
     }
 
-    private KubeObject withSettings(KubeObject workload, Optional<String> traces) {
-        var own = container(workload);
-        var reference = Json.object().put("name", name() + SUFFIX);
-        var changed = own.copy();
-        changed.put(
-                "envFrom",
-                before(
-                        own.at("envFrom"),
-                        Json.object().put("configMapRef", reference),
-                        Json.object().put("secretRef", reference)));
-        traces.ifPresent(
-                names ->
-                        changed.put(
-                                "env",
-                                before(
-                                        own.at("env"),
-                                        podName(),
-                                        Json.object()
-                                                .put("name", Wiring.TRACE_NAMES)
-                                                .put("value", names))));
-        var containers =
-                workload.podSpec().at("containers").elements().stream()
-                        .map(it -> it.equals(own) ? changed : it)
-                        .toList();
-        return workload.with(
-                new Json.Elements(containers), "spec", "template", "spec", "containers");
-    }
-
-    private static List<Json> before(Json list, Json... first) {
-        return Stream.concat(Stream.of(first), list.elements().stream()).toList();
-    }
-
-    private static Json podName() {
-        return Json.object()
-                .put("name", POD)
-                .put(
-                        "valueFrom",
-                        Json.object()
-                                .put("fieldRef", Json.object().put("fieldPath", "metadata.name")));
-    }
-
-    /** A hash of what a program's derived objects take from the model, without any secret. */
-    private String facts(SystemProgram of) {
-        var callers = model.callersOf(of).stream().map(SystemProgram::name).toList();
-        var text = callers + " " + new Wiring(model, new SystemKeys(Map.of())).withoutKeys(of);
-        return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).toString();
+    /** What the program's own code says of its wiring, as a text that is the same anywhere. */
+    String ownFacts() {
+        return Stream.of(
+                        program.calls(),
+                        program.admits(),
+                        program.events().published(),
+                        program.events().queues())
+                .map(facts -> facts.stream().map(String::valueOf).sorted().toList().toString())
+                .collect(Collectors.joining());
     }
 
     /**
-     * One sentence for each other program that this deployment concerns, and leaves as it is.
+     * One sentence for each other program that runs without something that this one needs.
      *
      * @param later the programs that the same command deploys afterwards
      */
     public List<String> warnings(Kubectl kubectl, List<SystemProgram> later) {
-        var others = model.programs().stream().filter(it -> !it.equals(program)).toList();
-        Function<SystemProgram, KubeObject> mapOf =
-                it -> KubeObject.named("v1", "ConfigMap", pods.apply(it) + SUFFIX);
-        var live = kubectl.get(others.stream().map(mapOf).toList());
+        var live = kubectl.workloads();
         var warnings = new ArrayList<String>();
-        for (var other : others) {
-            var map = mapOf.apply(other).findIn(live);
-            if (!later.contains(other)
-                    && map.filter(it -> !it.json().at(FACTS).text().equals(facts(other)))
-                            .isPresent()) {
-                warnings.add(
-                        "%s was deployed with other callers, queues or services than the system has now; deploy it again"
-                                .formatted(other.name()));
+        for (var other : model.programs().stream().filter(it -> !it.equals(program)).toList()) {
+            var running = live.stream().filter(it -> it.name().equals(nameOf(other))).toList();
+            if (!later.contains(other) && SystemMember.of(running).isPresent()) {
+                lack(other, running.getFirst())
+                        .map(
+                                it ->
+                                        "%s was deployed without %s; push and deploy it from a commit that has both"
+                                                .formatted(other.name(), it))
+                        .ifPresent(warnings::add);
             }
-            if (map.isEmpty() && model.unprotectedSubscribersOf(program).contains(other)) {
+            if (running.isEmpty() && model.unprotectedSubscribersOf(program).contains(other)) {
                 warnings.add(
                         "a new queue of %s misses what %s publishes before it first subscribes; only an outbox with the broker http keeps events for it"
                                 .formatted(other.name(), program.name()));
             }
         }
         return warnings;
+    }
+
+    private Optional<String> lack(SystemProgram other, KubeObject workload) {
+        var pair =
+                new DeployedSystem(new SystemModel(model.name(), List.of(program)), other, homes);
+        var needed = pair.derived(other, new Wiring.Place("", "", List.of(), false, _ -> false));
+        for (var list : List.of(SystemOptions.QUEUES.key(), SystemOptions.SERVICES.key())) {
+            var present = List.of(workload.variable(nameOf(other), list).split(","));
+            if (needed.containsKey(list)
+                    && !present.containsAll(List.of(needed.get(list).split(",")))) {
+                return Optional.of("the entries of %s in %s".formatted(program.name(), list));
+            }
+        }
+        var names = workload.variable(nameOf(other), SystemOptions.TLS_NAMES.key());
+        if (names.contains(WiredPods.NAMESPACE) && !List.of(names.split(",")).contains(name())) {
+            return Optional.of(
+                    "the name %s in %s".formatted(name(), SystemOptions.TLS_NAMES.key()));
+        }
+        var hasIdentity =
+                workload.reads(member(other).privateKey())
+                        || workload.json().compact().contains(SystemOptions.IDENTITY.key());
+        return program.admits().contains(other.name()) && !hasIdentity
+                ? Optional.of("the identity that " + program.name() + " admits")
+                : Optional.empty();
     }
 }

@@ -88,8 +88,27 @@ final class FieldManagers {
                 : fields.members().keySet().stream();
     }
 
-    /** A ConfigMap without data in the file is there for another program to fill. */
+    /** The keys of a ConfigMap whose values others have written last, and the applier has not. */
+    static List<String> editedKeys(KubeObject live) {
+        return live.json().at("data").members().keySet().stream()
+                .filter(
+                        key ->
+                                entries(live).stream()
+                                        .filter(FieldManagers::isApplier)
+                                        .noneMatch(it -> it.at(FIELDS, "f:data").has("f:" + key)))
+                .toList();
+    }
+
+    /**
+     * A ConfigMap without data in the file is there for another program to fill. A live setting
+     * that the file lacks stays, because it may have been switched in an emergency.
+     */
     private static List<List<String>> settings(KubeObject wanted) {
+        if (SettingsStamp.isLive(wanted)) {
+            return wanted.json().at("data").members().keySet().stream()
+                    .map(key -> List.of(FIELDS, "f:data", "f:" + key))
+                    .toList();
+        }
         if (wanted.is("ConfigMap") && !wanted.json().at("data").members().isEmpty()) {
             return List.of(List.of(FIELDS, "f:data"));
         }

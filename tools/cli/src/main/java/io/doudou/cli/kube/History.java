@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
 /**
@@ -71,11 +72,31 @@ record History(
         return revisions.isEmpty() ? List.of() : revisions.getLast();
     }
 
-    /** Without the last revision if the cluster still has it, since an undo then leaves it. */
+    /**
+     * Without the last revision if the cluster still has it, since an undo then leaves it. Release
+     * 0.5.0 counted live settings, in the fingerprint and as a reason for a revision.
+     */
     History before(List<KubeObject> live) {
-        return !revisions.isEmpty() && fingerprint.equals(fingerprint(live))
-                ? new History(secret, revisions.subList(0, revisions.size() - 1), deployed, "")
-                : this;
+        if (revisions.isEmpty()
+                || !List.of(fingerprint(essence(live)), fingerprint(live)).contains(fingerprint)) {
+            return this;
+        }
+        var last = essence(lastWorking());
+        var earlier = revisions.reversed().stream().dropWhile(it -> essence(it).equals(last));
+        return new History(secret, earlier.toList().reversed(), deployed, "");
+    }
+
+    /** A copy in which each revision is changed. */
+    History mapped(UnaryOperator<List<KubeObject>> change) {
+        return new History(secret, revisions.stream().map(change).toList(), deployed, fingerprint);
+    }
+
+    /** A copy that knows of further objects of the service, and leaves some out. */
+    History knowing(List<KubeObject> more, List<KubeObject> spared) {
+        var all = new ArrayList<>(deployed);
+        more.stream().filter(it -> !it.isIn(deployed)).forEach(all::add);
+        all.removeIf(it -> it.isIn(spared));
+        return new History(secret, revisions, all, fingerprint);
     }
 
     /** Before a deployment changes these objects. */
@@ -90,7 +111,7 @@ record History(
      */
     History finished(List<KubeObject> objects, List<KubeObject> live) {
         var all = new ArrayList<>(revisions);
-        if (!unscaled(objects).equals(unscaled(lastWorking()))) {
+        if (!essence(objects).equals(essence(lastWorking()))) {
             var workloads = Workload.in(live);
             if (!workloads.isEmpty()
                     && workloads.stream().allMatch(it -> it.desiredReplicas() == 0)) {
@@ -98,12 +119,15 @@ record History(
             }
             all.add(objects);
         }
-        return new History(secret, all, names(objects), fingerprint(live));
+        return new History(secret, all, names(objects), fingerprint(essence(live)));
     }
 
-    /** An undo keeps the number of nodes, so another number makes no revision. */
-    private static List<KubeObject> unscaled(List<KubeObject> objects) {
-        return objects.stream().map(it -> it.without("spec", "replicas")).toList();
+    /** An undo keeps the number of nodes and the live settings, so neither makes a revision. */
+    private static List<KubeObject> essence(List<KubeObject> objects) {
+        return objects.stream()
+                .filter(it -> !SettingsStamp.isLive(it))
+                .map(it -> it.without("spec", "replicas"))
+                .toList();
     }
 
     private static List<KubeObject> names(List<KubeObject> objects) {

@@ -95,6 +95,39 @@ record KubeObject(Json json) {
         return json.at("spec", "template", "spec");
     }
 
+    /** The container of this name in a workload, or else its first one. */
+    Json container(String name) {
+        var all = podSpec().at("containers").elements();
+        return all.stream()
+                .filter(it -> it.at("name").text().equals(name))
+                .findFirst()
+                .or(() -> all.stream().findFirst())
+                .orElse(Json.object());
+    }
+
+    KubeObject withContainer(String name, Json changed) {
+        var own = container(name);
+        var containers =
+                podSpec().at("containers").elements().stream()
+                        .map(it -> it.equals(own) ? changed : it)
+                        .toList();
+        return with(new Json.Elements(containers), "spec", "template", "spec", "containers");
+    }
+
+    /** The value that a container has in its list of variables; empty if it has none there. */
+    String variable(String container, String name) {
+        return container(container).at("env").elements().stream()
+                .filter(it -> it.at("name").text().equals(name))
+                .map(it -> it.at("value").text())
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Whether the pods of a workload read the Secret of this name. */
+    boolean reads(String secret) {
+        return named("v1", "Secret", secret).isIn(SettingsStamp.sources(List.of(this)));
+    }
+
     /** The value of a key of a Secret; empty if it has none. */
     String secretValue(String key) {
         return new String(Base64.getDecoder().decode(json.at("data", key).text()), UTF_8);

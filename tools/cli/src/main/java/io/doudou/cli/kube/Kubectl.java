@@ -146,7 +146,8 @@ public final class Kubectl {
     }
 
     /**
-     * The objects of a file as an array. Removing an annotation is kubectl's way to only read one.
+     * The objects of a file or a kustomization as an array. Removing an annotation is kubectl's way
+     * to only read one.
      */
     Json parse(Path file) {
         var program =
@@ -154,14 +155,15 @@ public final class Kubectl {
                         "annotate",
                         "--local",
                         "--namespace=",
-                        "-f",
+                        Files.isDirectory(file) ? "-k" : "-f",
                         file.toString(),
                         Ownership.ANNOTATION + "-",
                         "--output=jsonpath={@},");
         var result = run(program);
         if (!result.succeeded()) {
             throw new Failure(
-                    "kubectl cannot read " + file.getFileName() + "; correct it",
+                    "kubectl cannot read %s; correct it"
+                            .formatted(Files.isDirectory(file) ? file : file.getFileName()),
                     errorLines(result));
         }
         return json(program, "[" + result.output().strip().replaceFirst(",$", "") + "]");
@@ -171,6 +173,11 @@ public final class Kubectl {
     List<KubeObject> get(List<KubeObject> objects) {
         var names = objects.stream().map(KubeObject::withoutContent).toList();
         return exchange(names, "get", "-f", "-", "--ignore-not-found", "--show-managed-fields");
+    }
+
+    /** Whether the login has a permission, as {@code kubectl auth can-i} takes it. */
+    boolean may(String... request) {
+        return run(program("auth", "can-i").with(List.of(request))).succeeded();
     }
 
     /** All Deployments and StatefulSets of the namespace. */

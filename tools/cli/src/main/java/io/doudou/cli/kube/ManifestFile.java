@@ -10,23 +10,34 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * The objects of a manifest as they are sent to the cluster. kubectl converts them, because its
  * YAML is of version 1.1, in which {@code 0400} and {@code yes} mean something else than for other
  * parsers.
  */
-record ManifestFile(Path path, List<KubeObject> objects) {
+record ManifestFile(Path path, List<KubeObject> objects, Supplier<ManifestTree> tree) {
 
-    /** Reads a file, without a call to the cluster. */
+    /** Reads a file, or an environment with the team's edits, without a call to the cluster. */
     static ManifestFile read(Path path, Kubectl kubectl) {
-        var objects = KubeObject.in(kubectl.parse(path));
+        var folder = Environment.at(path).map(Environment::folder);
+        var objects = KubeObject.in(kubectl.parse(folder.orElse(path)));
         if (objects.isEmpty()) {
             throw new Failure(
                     path.getFileName() + " has no objects; delete it, and run doudou svc push");
         }
         return new ManifestFile(
-                path, objects.stream().map(it -> it.is("Secret") ? encoded(it) : it).toList());
+                path,
+                objects.stream().map(it -> it.is("Secret") ? encoded(it) : it).toList(),
+                () ->
+                        folder.isPresent()
+                                ? new ManifestTree(YamlText.of(objects), path)
+                                : ManifestTree.read(path));
+    }
+
+    ManifestSettings settings() {
+        return new ManifestSettings(tree.get());
     }
 
     /**
@@ -46,6 +57,12 @@ record ManifestFile(Path path, List<KubeObject> objects) {
         return encoded.json().at("stringData").equals(Json.object())
                 ? encoded.without("stringData")
                 : encoded;
+    }
+
+    /** Whether it is the file of an {@link Environment}, which need not be written yet. */
+    boolean isRendered() {
+        return path.endsWith(Environment.RENDERED)
+                && path.toAbsolutePath().resolve("../..").normalize().endsWith(Environment.FOLDER);
     }
 
     /** The namespace that the first workload names. */
@@ -79,7 +96,7 @@ record ManifestFile(Path path, List<KubeObject> objects) {
      */
     String owner(String service) {
         var name = String.valueOf(path.getFileName()).replaceFirst("\\.\\w+$", "");
-        if (name.matches(service + "_(deployment|statefulset)")) {
+        if (name.matches(service + "_(deployment|statefulset)") || isRendered()) {
             return service;
         }
         // Files in two folders may have one name.

@@ -1,5 +1,7 @@
 package io.doudou.cli.kube;
 
+import io.doudou.codec.tree.Json;
+
 import org.jspecify.annotations.Nullable;
 import org.snakeyaml.engine.v2.nodes.MappingNode;
 import org.snakeyaml.engine.v2.nodes.Node;
@@ -35,6 +37,36 @@ record ManifestNode(@Nullable Node yaml) {
 
     boolean has(String key) {
         return member(key).yaml != null;
+    }
+
+    List<String> keys() {
+        return yaml instanceof MappingNode map
+                ? map.getValue().stream()
+                        .map(it -> new ManifestNode(it.getKeyNode()).text())
+                        .toList()
+                : List.of();
+    }
+
+    /** Only for generated text, which means the same in all versions of YAML. */
+    Json json() {
+        if (yaml instanceof MappingNode) {
+            var members = Json.object();
+            for (var key : keys()) {
+                var value = at(key).json();
+                if (!value.isNull()) {
+                    members.put(key, value);
+                }
+            }
+            return members;
+        }
+        if (yaml instanceof ScalarNode scalar && isScalar()) {
+            return scalar.getTag().equals(Tag.INT) || scalar.getTag().equals(Tag.BOOL)
+                    ? new Json.Literal(scalar.getValue())
+                    : Json.of(scalar.getValue());
+        }
+        return yaml instanceof SequenceNode
+                ? new Json.Elements(items().stream().map(ManifestNode::json).toList())
+                : Json.Literal.NULL;
     }
 
     List<ManifestNode> items() {

@@ -259,8 +259,9 @@ final class ManifestText {
             case '\n' -> "\\n";
             case '\r' -> "\\r";
             case '\t' -> "\\t";
+            case 0x2028, 0x2029, 0xfeff, 0xfffe, 0xffff -> "\\u%04x".formatted(codePoint);
             default ->
-                    codePoint < ' '
+                    Character.isISOControl(codePoint)
                             ? "\\x%02x".formatted(codePoint)
                             : Character.toString(codePoint);
         };

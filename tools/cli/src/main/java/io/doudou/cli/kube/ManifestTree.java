@@ -136,6 +136,11 @@ final class ManifestTree {
         return text;
     }
 
+    /** Only for generated text; kubectl converts the files of users. */
+    List<KubeObject> generatedObjects() {
+        return objects.stream().map(it -> new KubeObject(it.json())).toList();
+    }
+
     List<ManifestNode> objects(String kind) {
         return objects.stream().filter(it -> it.at("kind").is(kind)).toList();
     }

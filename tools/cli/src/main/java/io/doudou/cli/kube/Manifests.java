@@ -23,8 +23,9 @@ import java.util.stream.Stream;
 
 /**
  * The Kubernetes manifests of a project: {@code usersvc_deployment.yaml} and {@code
- * usersvc_statefulset.yaml}. Both are generated once; after that the user owns them, and only their
- * image is updated.
+ * usersvc_statefulset.yaml}, which projects have in place of an {@link Environment} up to the
+ * defaults 0.5.0. Both are generated once; after that the user owns them, and only their image is
+ * updated.
  */
 public final class Manifests {
 
@@ -149,23 +150,7 @@ public final class Manifests {
         var existing = chosen(project, service, settings);
         if (existing.isEmpty()) {
             protectionsOfNewFile().require(service, _ -> false);
-            var warnings = new ArrayList<String>();
-            settings.partlyLocal()
-                    .forEach(
-                            name ->
-                                    warnings.add(
-                                            name
-                                                    + " is shipped whole, with its address of this"
-                                                    + " machine"));
-            settings.shipped().keySet().stream()
-                    .filter(name -> name.endsWith(PodSettings.FILE))
-                    .forEach(
-                            name ->
-                                    warnings.add(
-                                            name
-                                                    + " is shipped as a path; mount the file there,"
-                                                    + " under volumes and volumeMounts"));
-            return warnings;
+            return warningsOfNewFile(settings);
         }
         try {
             return compare(existing.get());
@@ -176,6 +161,29 @@ public final class Manifests {
             return List.of(
                     failure.message() + ", unless it is a template; its settings are not checked");
         }
+    }
+
+    static List<String> warningsOfNewFile(PodSettings settings) {
+        var local =
+                settings.partlyLocal().stream()
+                        .map(name -> name + " is shipped whole, with its address of this machine");
+        var paths =
+                settings.shipped().keySet().stream()
+                        .filter(name -> name.endsWith(PodSettings.FILE))
+                        .map(
+                                name ->
+                                        name
+                                                + " is shipped as a path; mount the file there,"
+                                                + " under volumes and volumeMounts");
+        return Stream.concat(local, paths).toList();
+    }
+
+    /** The settings that new manifests take from {@code .env}, and that a clone would not have. */
+    public List<String> uncommitted() {
+        var committed = PodSettings.committed(project, settings.profile(), Map.of());
+        return settings.shipped().keySet().stream()
+                .filter(name -> !committed.value(name).equals(settings.value(name)))
+                .toList();
     }
 
     private Protections protectionsOfNewFile() {
@@ -194,7 +202,9 @@ public final class Manifests {
         // Only the cluster knows its Secret, so svc deploy checks these again.
         protections.require(
                 service, name -> settings.looksSecret(name) && !settings.value(name).isEmpty());
-        return protections.differences();
+        var warnings = new ArrayList<>(protections.differences());
+        new SecondProfile(project, service, settings, file).check().ifPresent(warnings::add);
+        return warnings;
     }
 
     /**
@@ -205,9 +215,7 @@ public final class Manifests {
      * @throws Failure when a file cannot be read or written, or has no image
      */
     public List<Written> write(String image) {
-        if (!IMAGE.matcher(image).matches()) {
-            throw new Failure("'" + image + "' is not a valid image name");
-        }
+        requireValid(image);
         var files = List.of(deployment(project, service), statefulSet(project, service));
         var existing = files.stream().filter(Files::exists).toList();
         if (!existing.isEmpty()) {
@@ -225,6 +233,12 @@ public final class Manifests {
         return List.of(
                 create(deployment(project, service), text.deployment()),
                 create(statefulSet(project, service), text.statefulSet()));
+    }
+
+    static void requireValid(String image) {
+        if (!IMAGE.matcher(image).matches()) {
+            throw new Failure("'" + image + "' is not a valid image name");
+        }
     }
 
     /**
@@ -248,9 +262,15 @@ public final class Manifests {
     }
 
     private static String serviceName(Path project, boolean asDeclared) {
-        var chosen = new PodSettings(project, Map.of()).shipped().get("GDD_SERVICE_NAME");
+        var rendered = Environment.all(project).stream().findFirst();
+        var settings =
+                rendered.isPresent()
+                        ? PodSettings.committed(project, "", Map.of())
+                        : new PodSettings(project, Map.of());
         return label(
-                Optional.ofNullable(chosen)
+                Optional.ofNullable(settings.shipped().get("GDD_SERVICE_NAME"))
+                        // The folder of a clone may have any name.
+                        .or(() -> rendered.map(it -> it.fact("service")))
                         .or(() -> asDeclared ? declared(project) : Optional.empty())
                         .orElseGet(() -> ofFolder(project)));
     }
@@ -277,7 +297,7 @@ public final class Manifests {
                 .findFirst();
     }
 
-    private static String label(String name) {
+    static String label(String name) {
         var label = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
         var cut = label.substring(0, Math.min(label.length(), NAME_CHARS_MAX));
         var valid = cut.replaceAll("^[^a-z]+|-+$", "");
@@ -312,10 +332,15 @@ public final class Manifests {
      */
     public static Path chosen(Path project, String service, Map<String, String> environment) {
         var none =
-                "there is no %s in %s; doudou svc push -r REPOSITORY writes it"
-                        .formatted(deployment(project, service).getFileName(), project);
-        return chosen(project, service, PodSettings.ofProfile(project, environment))
-                .orElseThrow(() -> new Failure(none));
+                "there are no Kubernetes files in %s; doudou svc push -r REPOSITORY writes them"
+                        .formatted(project);
+        return existing(project, service, environment).orElseThrow(() -> new Failure(none));
+    }
+
+    /** As {@link #chosen}; empty if there is none. */
+    public static Optional<Path> existing(
+            Path project, String service, Map<String, String> environment) {
+        return chosen(project, service, PodSettings.ofProfile(project, environment));
     }
 
     private static Optional<Path> chosen(Path project, String service, PodSettings settings) {

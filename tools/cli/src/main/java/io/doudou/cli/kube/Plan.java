@@ -21,7 +21,7 @@ final class Plan {
     /** The objects that keep the settings which were added by hand. */
     enum KeptEdits {
         NONE,
-        /** Those whose last deployment has kept them. */
+        /** Those whose last deployment has kept them. Live settings stay whole, as for an undo. */
         AS_BEFORE,
         ALL
     }
@@ -84,10 +84,14 @@ final class Plan {
     /** The wanted objects with their mark, except for those that others provide. */
     List<KubeObject> toApply() {
         return wanted.stream()
-                .filter(it -> !isProvided(it))
+                .filter(it -> !isProvided(it) && !keepsSwitches(it))
                 .map(ownership::marked)
                 .map(it -> keepsEdits(it) ? it.with(Json.of("true"), KEPT) : it)
                 .toList();
+    }
+
+    private boolean keepsSwitches(KubeObject object) {
+        return kept == KeptEdits.AS_BEFORE && SettingsStamp.isLive(object) && object.isIn(live);
     }
 
     /** Whether an object has settings that were added by hand, and that stay. */

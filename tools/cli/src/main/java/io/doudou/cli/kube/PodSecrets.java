@@ -5,6 +5,7 @@ import io.doudou.cli.kube.ContainerSettings.Value;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.codec.tree.Json;
+import io.doudou.system.SystemOptions;
 
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -38,6 +39,7 @@ final class PodSecrets {
     private static final int GENERATED_BYTES = 32;
 
     private final Path file;
+    private final boolean isRendered;
     private final String service;
     private final PodSettings settings;
     private final Set<String> replaced;
@@ -89,7 +91,7 @@ final class PodSecrets {
     }
 
     PodSecrets(
-            Path file,
+            ManifestFile file,
             String service,
             PodSettings settings,
             Set<String> replaced,
@@ -97,11 +99,12 @@ final class PodSecrets {
             Kubectl kubectl,
             Terminal terminal) {
         this.system = system;
-        this.file = file;
+        this.file = file.path();
+        this.isRendered = file.isRendered();
         this.service = service;
         this.settings = settings;
         this.replaced = new TreeSet<>(replaced);
-        this.manifest = ManifestSettings.read(file);
+        this.manifest = file.settings();
         this.kubectl = kubectl;
         this.terminal = terminal;
     }
@@ -122,7 +125,7 @@ final class PodSecrets {
         protections.require(service, own::has);
         warnOfProtections(protections, own);
         var changes = new ArrayList<Change>();
-        system.flatMap(StoredKeys::change).ifPresent(changes::add);
+        system.map(StoredKeys::changes).ifPresent(changes::addAll);
         if (!own.values().isEmpty() || (own.isNew() && manifest.requiresSecret(service))) {
             changes.add(own);
         }
@@ -135,6 +138,7 @@ final class PodSecrets {
             checkKeyChange(own, usesShared);
         }
         warnOfKeylessSeeds(own);
+        warnOfLocalValues(own);
         return changes;
     }
 
@@ -151,10 +155,17 @@ final class PodSecrets {
         return secret;
     }
 
-    /** The secrets of the profile that reach the pods without being named in the manifest. */
+    /**
+     * The secrets of the profile that reach the pods without being named in the manifest. Rendered
+     * files name all that their program uses.
+     */
     private Stream<String> imported() {
         return settings.shipped().keySet().stream()
-                .filter(name -> settings.looksSecret(name) && !manifest.provides(name));
+                .filter(
+                        name ->
+                                !isRendered
+                                        && settings.looksSecret(name)
+                                        && !manifest.provides(name));
     }
 
     private Change shared() {
@@ -175,6 +186,13 @@ final class PodSecrets {
                     "doudou did not create the Secret %s; change %s there, and deploy again"
                             .formatted(secret.name(), key));
         }
+        if (key.equals(SystemOptions.IDENTITY.key())
+                && !secret.had(key)
+                && system.filter(StoredKeys::givesIdentity).isPresent()) {
+            throw new Failure(
+                    "the system makes this key, and the services that admit %s would not know yours; run: doudou svc secrets --rotate"
+                            .formatted(service));
+        }
         if (!secret.has(key) && (!manifest.importsSecret() || manifest.sets(key))) {
             throw new Failure(
                     "the pods do not take %s from the Secret %s; see %s"
@@ -190,6 +208,19 @@ final class PodSecrets {
         if (key.equals(KEY) && secret.had(KEY) && !isSame) {
             GossipKeyRotation.check(
                     new KubeObject(secret.existing()), settings.value(KEY), kubectl);
+        }
+    }
+
+    private void warnOfLocalValues(Change own) {
+        var names =
+                own.values().keySet().stream()
+                        .filter(it -> !settings.isUnusable(it) && !settings.isChosen(it))
+                        .filter(settings::looksSecret)
+                        .toList();
+        if (!settings.profile().isEmpty() && !names.isEmpty()) {
+            terminal.warning(
+                    "the Secret %s gets %s from .env, which is for this machine; set it in .env.%s"
+                            .formatted(service, String.join(", ", names), settings.profile()));
         }
     }
 
@@ -273,8 +304,7 @@ final class PodSecrets {
         } else if (key.equals(PodSettings.MANAGE_PASS)
                 && system.isPresent()
                 && !replaced.contains(key)) {
-            // One for all, so that one job of Prometheus can scrape the system.
-            secret.values().put(key, system.get().keys().secret("management"));
+            secret.values().put(key, system.get().managementPassword());
         } else if (GENERATED.contains(key) && !(key.equals(KEY) && secret.name().equals(service))) {
             var bytes = new byte[GENERATED_BYTES];
             new SecureRandom().nextBytes(bytes);
@@ -300,7 +330,11 @@ final class PodSecrets {
                                 key, service, isSet ? "a value for this machine only" : "no value"),
                 List.of(
                         "  Put it into .env.prod, and run: GDD_ENV=prod doudou svc deploy",
-                        "  If the pods do without it, delete it from " + file.getFileName()));
+                        isRendered
+                                ? "  If the pods do without it, leave it empty there, and run"
+                                        + " doudou svc render."
+                                : "  If the pods do without it, delete it from "
+                                        + file.getFileName()));
     }
 
     /** Whether there are nodes, and neither their environment nor a ConfigMap names a key. */
@@ -338,14 +372,18 @@ final class PodSecrets {
                                 + " calls");
     }
 
-    /** Creates or changes the Secret. */
-    void apply(Change change) {
+    /** Creates or changes the Secret of a service. */
+    static void apply(Change change, String service, Kubectl kubectl, Terminal terminal) {
         var secret = Json.object();
         if (change.isNew()) {
             var labels = Json.object().put(MANAGED_BY, "doudou");
             // svc shutdown removes the Secrets with the service's label; others need the shared
             // one.
-            labels.putIfNotEmpty("app", change.name().equals(service) ? service : "");
+            labels.putIfNotEmpty(
+                    "app",
+                    List.of(service, Scraping.loginOf(service)).contains(change.name())
+                            ? service
+                            : "");
             secret.put("apiVersion", "v1").put("kind", "Secret");
             secret.put("metadata", Json.object().put("name", change.name()).put("labels", labels));
         } else {

@@ -15,18 +15,22 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A project's settings for its pods, from {@code .env} overridden by {@code .env.<GDD_ENV>}. They
- * are divided into those that pods can use, and those that are valid only on the developer's
- * machine.
+ * A project's settings for its pods: the profile {@code .env.<GDD_ENV>} over {@code .env.example}
+ * for an {@link Environment}, and over {@code .env} for a single manifest. They are divided into
+ * those that pods can use, and those that are valid only on the developer's machine.
  */
 final class PodSettings {
 
@@ -88,29 +92,125 @@ final class PodSettings {
                     "GDD_MEM_SEED",
                     "H2_EXAMPLE_ROWS");
 
+    /** Those of the settings above that the manifests take over in some form. */
+    private static final Set<String> ADOPTED =
+            Set.of(
+                    "GDD_GATEWAY_STATIC",
+                    "GDD_PORT",
+                    "GDD_MODE",
+                    "GDD_GRACE_TIMEOUT",
+                    "GDD_MEM_SEED");
+
+    private static final String EXAMPLE = "example";
+
+    /** No secret, even under a name such as {@code GDD_LOGIN_COOKIE}. */
+    private static final Pattern SWITCH_OR_TIME = Pattern.compile("true|false|\\d{1,4}(ms|s|m|h)");
+
     private final Path project;
     private final SettingsFiles files;
-    private final Settings settings;
+    private final Source source;
     private final Map<String, String> shipped = new TreeMap<>();
     private final List<String> examples = new ArrayList<>();
     private final List<String> local = new ArrayList<>();
 
     /**
-     * Reads the settings files of a project.
+     * Where the values come from.
+     *
+     * @param base the files below the profile
+     * @param chosen the names to which the profile or the process give a value, even an empty one
+     * @param isCommitted whether the base is {@code .env.example}
+     */
+    private record Source(
+            String profile,
+            List<Path> base,
+            Function<String, Optional<String>> values,
+            Predicate<String> chosen,
+            boolean isCommitted) {}
+
+    /**
+     * Reads {@code .env} and the profile.
      *
      * @param environment overrides the files, but only for names that occur in them and for the
      *     database URL
      */
     PodSettings(Path project, Map<String, String> environment) {
+        this(project, ofMachine(project, environment));
+    }
+
+    private PodSettings(Path project, Source source) {
         this.project = project;
         this.files = new SettingsFiles(project);
-        this.settings = Failure.ifInvalid(() -> Settings.load(new String[0], environment, project));
+        this.source = source;
         for (var name : names()) {
             var value = value(name);
             if (!value.isEmpty() && (!MACHINE_SETTINGS.contains(name) || isMountedTls(name))) {
                 classify(name, value);
             }
         }
+    }
+
+    private static Source ofMachine(Path project, Map<String, String> environment) {
+        var settings = Failure.ifInvalid(() -> Settings.load(new String[0], environment, project));
+        var profile = settings.get(Settings.ENVIRONMENT);
+        var files = new SettingsFiles(project);
+        var own = variables(profile.isEmpty() ? List.of() : files.named(".env." + profile));
+        return new Source(
+                profile,
+                files.named(".env"),
+                settings::text,
+                name -> own.containsKey(name) || environment.containsKey(name),
+                false);
+    }
+
+    /**
+     * Reads {@code .env.example} and the profile, and never {@code .env}.
+     *
+     * @param overrides as the environment of the constructor
+     */
+    static PodSettings committed(Path project, String profile, Map<String, String> overrides) {
+        for (var name : List.of(EXAMPLE, profile)) {
+            // Only this reports a file that is malformed.
+            var selecting = Map.of(Settings.ENVIRONMENT.key(), name);
+            var _ = Failure.ifInvalid(() -> Settings.load(new String[0], selecting, project));
+        }
+        var files = new SettingsFiles(project);
+        var base = within(files, EXAMPLE);
+        var own = variables(profile.isEmpty() ? List.of() : within(files, profile));
+        own.putAll(overrides);
+        var all = variables(base);
+        all.putAll(own);
+        Function<String, Optional<String>> values = name -> Optional.ofNullable(all.get(name));
+        return new PodSettings(project, new Source(profile, base, values, own::containsKey, true));
+    }
+
+    /** For a clone that lacks the profile, without which the example's values would be wrong. */
+    static PodSettings withoutFiles(Path project, Map<String, String> overrides) {
+        Function<String, Optional<String>> values = it -> Optional.ofNullable(overrides.get(it));
+        return new PodSettings(
+                project, new Source("", List.of(), values, overrides::containsKey, true));
+    }
+
+    private static List<Path> within(SettingsFiles files, String profile) {
+        return files.named(".env." + profile).stream().filter(it -> isShipped(files, it)).toList();
+    }
+
+    private static Map<String, String> variables(List<Path> nearestFirst) {
+        var variables = new HashMap<String, String>();
+        nearestFirst.reversed().forEach(file -> variables.putAll(SettingsFiles.variables(file)));
+        return variables;
+    }
+
+    /**
+     * A copy for a program that has no use for some settings.
+     *
+     * @param secrets those that it needs, whether or not they have a value yet
+     */
+    PodSettings fitted(Set<String> unused, Set<String> secrets) {
+        var copy = new PodSettings(project, source);
+        copy.shipped.keySet().removeAll(unused);
+        copy.examples.removeAll(unused);
+        copy.examples.addAll(secrets);
+        return copy;
     }
 
     /** The settings of the files alone, of the profile that the environment selects. */
@@ -142,20 +242,48 @@ final class PodSettings {
                 .isPresent();
     }
 
-    private Set<String> names() {
+    /** The names in the files. */
+    Set<String> names() {
         var names = new TreeSet<>(Set.of(DATABASE));
         readFiles()
-                .filter(this::isShipped)
+                .filter(file -> isShipped(files, file))
                 .forEach(file -> names.addAll(SettingsFiles.variables(file).keySet()));
         return names;
     }
 
     private Stream<Path> readFiles() {
-        return Stream.concat(filesOfProfile().stream(), files.named(".env").stream());
+        return Stream.concat(filesOfProfile().stream(), source.base().stream());
     }
 
-    private boolean isShipped(Path file) {
+    private static boolean isShipped(SettingsFiles files, Path file) {
         return files.isShared() || !files.label(file).startsWith("../");
+    }
+
+    /** The nearest file that has a setting, such as {@code ../.env.prod}; empty if none has. */
+    String origin(String name) {
+        return readFiles()
+                .filter(file -> SettingsFiles.variables(file).containsKey(name))
+                .findFirst()
+                .map(files::label)
+                .orElse("");
+    }
+
+    /** Whether the profile or the process sets it, even to nothing. */
+    boolean isChosen(String name) {
+        return source.chosen().test(name);
+    }
+
+    /** Whether the manifests take a setting over in another form than its text. */
+    static boolean isAdopted(String name) {
+        return ADOPTED.contains(name);
+    }
+
+    /** The settings that no pod gets, because the manifests decide them. */
+    List<String> ignored() {
+        return names().stream()
+                .filter(name -> MACHINE_SETTINGS.contains(name) && !isAdopted(name))
+                .filter(name -> !value(name).isEmpty() && !shipped.containsKey(name))
+                .toList();
     }
 
     /** One sentence for each file above the project with values that the pods will not get. */
@@ -175,13 +303,25 @@ final class PodSettings {
     }
 
     private void classify(String name, String value) {
-        if (ExampleLogins.isExample(value)) {
-            examples.add(name);
-        } else if (isLocal(value)) {
+        if (isOfThisMachine(name) && !ExampleLogins.isExample(value)) {
             local.add(name);
+        } else if (isExample(name)) {
+            examples.add(name);
         } else {
             shipped.put(name, value);
         }
+    }
+
+    /** Every reader of the repository knows a secret in {@code .env.example}. */
+    private boolean isExample(String name) {
+        return ExampleLogins.isExample(value(name))
+                || (source.isCommitted() && !isChosen(name) && looksSecret(name));
+    }
+
+    /** In the profile of an environment, a loopback address may mean a sidecar. */
+    private boolean isOfThisMachine(String name) {
+        return isLocal(value(name))
+                && !(source.isCommitted() && isChosen(name) && !name.equals(DATABASE));
     }
 
     /** A list is local only if all its entries are. Commas in a query or JDBC URL make no list. */
@@ -203,14 +343,18 @@ final class PodSettings {
         if (profile().isEmpty() || !filesOfProfile().isEmpty()) {
             return;
         }
-        var folders = files.isShared() ? files.folders() : List.of(project);
-        var others =
-                folders.stream().flatMap(each -> profilesIn(each).stream()).distinct().toList();
+        var others = profileFiles();
         if (!others.isEmpty()) {
             throw new Failure(
                     "there is no .env.%s, only %s; correct GDD_ENV, or create the file"
                             .formatted(profile(), String.join(", ", others)));
         }
+    }
+
+    /** The names of the files of all profiles, such as {@code .env.prod}. */
+    List<String> profileFiles() {
+        var folders = files.isShared() ? files.folders() : List.of(project);
+        return folders.stream().flatMap(each -> profilesIn(each).stream()).distinct().toList();
     }
 
     private static List<String> profilesIn(Path folder) {
@@ -252,23 +396,23 @@ final class PodSettings {
 
     /** Whether name or value show that a setting is secret, however its option is declared. */
     boolean looksSecret(String name) {
-        return CredentialPatterns.match(name, value(name));
+        return CredentialPatterns.match(name, value(name))
+                && !(source.isCommitted() && SWITCH_OR_TIME.matcher(value(name)).matches());
     }
 
-    /** Names of logins that still have the example credentials of a new project. */
+    /** Names of secrets that pods need, and that have no value yet, or only that of an example. */
     List<String> examples() {
         return examples;
     }
 
     /** The name of the profile; empty if there is none. */
     String profile() {
-        return settings.get(Settings.ENVIRONMENT);
+        return source.profile();
     }
 
     /** Whether a setting is missing, or has a value that is only for the developer's machine. */
     boolean isUnusable(String name) {
-        var value = value(name);
-        return value.isEmpty() || ExampleLogins.isExample(value) || isLocal(value);
+        return value(name).isEmpty() || isExample(name) || isOfThisMachine(name);
     }
 
     /** Names of settings whose addresses lead to the developer's machine only. */
@@ -293,7 +437,8 @@ final class PodSettings {
     }
 
     Duration grace() {
-        return Failure.ifInvalid(() -> settings.get(GRACE));
+        var only = Map.of(GRACE.key(), value(GRACE.key()));
+        return Failure.ifInvalid(() -> Settings.read(new String[0], only, project).get(GRACE));
     }
 
     /** Whether the nodes find each other by gossip. */
@@ -326,6 +471,6 @@ final class PodSettings {
 
     /** The value of a setting; empty if it has none. */
     String value(String name) {
-        return settings.text(name).orElse("").strip();
+        return source.values().apply(name).orElse("").strip();
     }
 }

@@ -111,6 +111,12 @@ final class Protections {
         }
     }
 
+    /** The protections that the pods get in no form. */
+    List<String> missing(String service) {
+        var pods = pods(service, _ -> false);
+        return active().stream().filter(name -> isMissing(name, pods)).toList();
+    }
+
     /**
      * A probe without a scheme speaks plain HTTP, so no pod with a certificate would become ready.
      */
@@ -150,7 +156,8 @@ final class Protections {
         return !active().isEmpty();
     }
 
-    private List<String> active() {
+    /** The protections that the profile has. */
+    List<String> active() {
         var names = new ArrayList<String>();
         List.of(ISSUERS, CREDENTIALS, SINGLE, FILES, OPTIONAL, MANAGEMENT).forEach(names::addAll);
         if (manifest.sets("GDD_MEM_SEED")) {
@@ -231,7 +238,7 @@ final class Protections {
 
     private List<String> advice(List<String> missing) {
         var lines = new ArrayList<String>();
-        if (Files.exists(file)) {
+        if (Files.exists(file) && !file.endsWith(Environment.RENDERED)) {
             lines.add(
                     "  Add it to the ConfigMap in %s, or to the Secret if it is secret: doudou svc deploy --replace-secret NAME"
                             .formatted(file.getFileName()));

@@ -93,6 +93,7 @@ final class Reconciliation {
                     .filter(names -> !names.isEmpty())
                     .ifPresent(names -> warnings.add(strayWarning(object, names)));
         }
+        warnings.addAll(new LiveSwitches(plan).warnings());
         objects.forEach(it -> replicas.warning(it).ifPresent(warnings::add));
         plan.obsolete().stream()
                 .filter(replicas::isScaled)
@@ -151,7 +152,8 @@ final class Reconciliation {
                                 it ->
                                         it.isDisposable()
                                                 ? asInFile(it)
-                                                : it.findIn(plan.wanted()).orElseThrow());
+                                                : it.findIn(plan.wanted())
+                                                        .orElseGet(() -> asInFile(it)));
         return plan.history().finished(revision.toList(), own);
     }
 

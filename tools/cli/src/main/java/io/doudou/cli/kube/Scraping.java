@@ -7,6 +7,7 @@ import io.doudou.codec.tree.Json;
 
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -23,34 +24,77 @@ record Scraping(ManifestFile file, String service, Kubectl kubectl, Terminal ter
 
     /** The objects to add to those of the file; none in a cluster without the operator. */
     List<KubeObject> objects() {
-        var workload = file.objects().stream().filter(Scraping::wantsScrapes).findFirst();
-        if (workload.isEmpty()
-                || file.objects().stream().anyMatch(it -> it.is(KIND))
-                || !hasOperator()) {
+        if (workload(file).isEmpty() || hasOwnMonitor() || !hasOperator()) {
             return List.of();
         }
-        var tree = ManifestSettings.read(file.path()).tree();
-        var settings =
-                new ContainerSettings(tree, tree.container(service), ContainerSettings.NO_SECRETS);
-        var obstacle = obstacle(settings);
+        var settings = ContainerSettings.of(file.tree().get(), service);
+        var obstacle =
+                kubectl.may("patch", RESOURCE)
+                        ? obstacle(settings, service)
+                        : Optional.of("you may not write PodMonitors");
         if (obstacle.isPresent()) {
             terminal.warning(
                     "Prometheus will not scrape %s, because %s; put a PodMonitor into the file, or remove the annotation doudou.io/scrape"
                             .formatted(service, obstacle.get()));
             return List.of();
         }
-        var spec =
-                Json.object()
-                        .put("selector", workload.get().json().at("spec", "selector"))
-                        .put("jobLabel", "app")
-                        .put("podMetricsEndpoints", List.of(endpoint(settings)));
-        var monitor =
-                KubeObject.named(VERSION, KIND, service)
-                        .with(wantedLabels().put("app", service), "metadata", "labels")
-                        .with(spec, "spec");
+        var plain = monitor(file, service).orElseThrow();
+        var labels = new MonitorLabels(plain, kubectl, terminal).wanted().put("app", service);
+        var monitor = plain.with(labels, "metadata", "labels");
         return settings.text(USER).isEmpty()
                 ? List.of(monitor)
                 : List.of(userSecret(settings.text(USER)), monitor);
+    }
+
+    /** The PodMonitor without the labels that a cluster asks for; empty if none could scrape. */
+    static Optional<KubeObject> monitor(ManifestFile file, String service) {
+        var settings = ContainerSettings.of(file.tree().get(), service);
+        return workload(file)
+                .filter(_ -> obstacle(settings, service).isEmpty())
+                .map(
+                        it ->
+                                Json.object()
+                                        .put("selector", it.json().at("spec", "selector"))
+                                        .put("jobLabel", "app")
+                                        .put(
+                                                "podMetricsEndpoints",
+                                                List.of(endpoint(settings, service))))
+                .map(
+                        spec ->
+                                KubeObject.named(VERSION, KIND, service)
+                                        .with(Json.of(service), "metadata", "labels", "app")
+                                        .with(spec, "spec"));
+    }
+
+    /** The Secret with the user's name, if a PodMonitor of the file needs it and it differs. */
+    Optional<PodSecrets.Change> login() {
+        var name = loginOf(service);
+        var isNamed =
+                file.objects().stream()
+                        .anyMatch(
+                                it ->
+                                        it.is(KIND)
+                                                && it.json().compact().contains('"' + name + '"'));
+        if (!isNamed || KubeObject.named("v1", "Secret", name).isIn(file.objects())) {
+            return Optional.empty();
+        }
+        var user = ContainerSettings.of(file.tree().get(), service).text(USER);
+        var change =
+                new PodSecrets.Change(
+                        name, StoredKeys.read(name, kubectl).json(), Map.of(USER, user));
+        return Optional.of(change).filter(it -> !it.isForeign() && !it.present(USER).equals(user));
+    }
+
+    static String loginOf(String service) {
+        return service + "-scrape";
+    }
+
+    private boolean hasOwnMonitor() {
+        return file.objects().stream().anyMatch(it -> it.is(KIND));
+    }
+
+    private static Optional<KubeObject> workload(ManifestFile file) {
+        return file.objects().stream().filter(Scraping::wantsScrapes).findFirst();
     }
 
     private static boolean wantsScrapes(KubeObject object) {
@@ -72,10 +116,7 @@ record Scraping(ManifestFile file, String service, Kubectl kubectl, Terminal ter
                 .contains(RESOURCE);
     }
 
-    private Optional<String> obstacle(ContainerSettings settings) {
-        if (!kubectl.run(kubectl.program("auth", "can-i", "patch", RESOURCE)).succeeded()) {
-            return Optional.of("you may not write PodMonitors");
-        }
+    private static Optional<String> obstacle(ContainerSettings settings, String service) {
         if (settings.get(USER).isEmpty() || settings.get(PodSettings.MANAGE_PASS).isEmpty()) {
             return Optional.of("its management pages have no password in the Secret " + service);
         }
@@ -85,15 +126,13 @@ record Scraping(ManifestFile file, String service, Kubectl kubectl, Terminal ter
                 : Optional.of("its certificate is not that of the Secret " + service + "-tls");
     }
 
-    private Json endpoint(ContainerSettings settings) {
+    private static Json endpoint(ContainerSettings settings, String service) {
         var login =
                 Json.object()
                         .put(
                                 "username",
                                 key(
-                                        settings.text(USER).isEmpty()
-                                                ? service
-                                                : service + "-scrape",
+                                        settings.text(USER).isEmpty() ? service : loginOf(service),
                                         USER))
                         .put("password", key(service, PodSettings.MANAGE_PASS));
         // Dashboards for Micrometer choose a service by this label.
@@ -118,7 +157,7 @@ record Scraping(ManifestFile file, String service, Kubectl kubectl, Terminal ter
     }
 
     private KubeObject userSecret(String user) {
-        return KubeObject.named("v1", "Secret", service + "-scrape")
+        return KubeObject.named("v1", "Secret", loginOf(service))
                 .with(
                         Json.object().put("app", service).put(PodSecrets.MANAGED_BY, "doudou"),
                         "metadata",
@@ -127,36 +166,5 @@ record Scraping(ManifestFile file, String service, Kubectl kubectl, Terminal ter
                         Json.of(Base64.getEncoder().encodeToString(user.getBytes(UTF_8))),
                         "data",
                         USER);
-    }
-
-    /**
-     * The labels by which the cluster's Prometheus chooses its monitors, as far as the login may
-     * read them.
-     */
-    private Json.Members wantedLabels() {
-        var labels = Json.object();
-        if (kubectl.run(
-                        kubectl.program(
-                                "auth",
-                                "can-i",
-                                "list",
-                                "prometheuses.monitoring.coreos.com",
-                                "--all-namespaces"))
-                .succeeded()) {
-            KubeObject.in(
-                            kubectl.json(
-                                    "get",
-                                    "prometheuses.monitoring.coreos.com",
-                                    "--all-namespaces"))
-                    .forEach(
-                            it ->
-                                    labels.putAll(
-                                            it.json()
-                                                    .at(
-                                                            "spec",
-                                                            "podMonitorSelector",
-                                                            "matchLabels")));
-        }
-        return labels;
     }
 }

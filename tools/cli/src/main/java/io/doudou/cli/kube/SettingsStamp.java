@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 final class SettingsStamp {
 
-    private static final String[] PATH = {
+    static final String[] PATH = {
         "spec", "template", "metadata", "annotations", "doudou.io/settings"
     };
 
@@ -77,7 +77,7 @@ final class SettingsStamp {
         return isLive(source) || List.of(of(workload).split(",")).contains(version(source));
     }
 
-    private static boolean isLive(KubeObject source) {
+    static boolean isLive(KubeObject source) {
         return source.is("ConfigMap")
                 && source.json().at("metadata", "labels", LIVE_LABEL).text().equals("true");
     }

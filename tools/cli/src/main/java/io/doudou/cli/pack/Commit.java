@@ -37,7 +37,7 @@ public record Commit(String revision, Instant time) {
     private static boolean isChanged(Path folder, Shell shell) {
         var difference =
                 Program.in(folder, "git", "diff", "--quiet", "HEAD", "--", ".")
-                        .with(List.of(":!*_deployment.yaml", ":!*_statefulset.yaml"));
+                        .with(List.of(":!*_deployment.yaml", ":!*_statefulset.yaml", ":!deploy"));
         return !shell.run(difference).succeeded();
     }
 }

@@ -1,4 +1,4 @@
-# The service: "doudou svc deploy" adds the policy ${service}-system, which admits its callers in the system. Add others here:
+# The service: "doudou svc deploy" adds policies that admit its callers in the system. Add others here:
 # - ports:
 #     - port: ${port}
 #   from:

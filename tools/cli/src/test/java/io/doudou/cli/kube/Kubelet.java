@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
@@ -32,6 +34,8 @@ public final class Kubelet implements AutoCloseable {
               [{"name": "%s", "restartCount": 2, "state": {"waiting": {"reason": "CrashLoopBackOff"}},
                 "lastState": {"terminated": {"exitCode": 1}}}]}}
             """;
+
+    private static final Pattern REFERENCE = Pattern.compile("\\$\\((\\w+)\\)");
 
     private final ClusterApi api;
     private final Map<String, Map<String, String>> started = new ConcurrentHashMap<>();
@@ -73,6 +77,27 @@ public final class Kubelet implements AutoCloseable {
                 .collect(Collectors.toMap(it -> it, it -> started.getOrDefault(it, Map.of())));
     }
 
+    /** Whether the policies let the pods of one service reach the main port of another. */
+    public boolean admits(String namespace, String caller, String callee) {
+        var path = "/apis/networking.k8s.io/v1/namespaces/" + namespace + "/networkpolicies";
+        var policies =
+                api.call("GET", path, "").at("items").elements().stream()
+                        .filter(it -> selects(it.at("spec", "podSelector"), callee))
+                        .toList();
+        return policies.isEmpty()
+                || policies.stream()
+                        .flatMap(it -> it.at("spec", "ingress").elements().stream())
+                        .filter(it -> it.at("ports").compact().contains("\"http\""))
+                        .flatMap(it -> it.at("from").elements().stream())
+                        .anyMatch(it -> selects(it.at("podSelector"), caller));
+    }
+
+    private static boolean selects(Json selector, String app) {
+        return selector.at("matchLabels", "app").text().equals(app)
+                || selector.at("matchExpressions").elements().stream()
+                        .anyMatch(it -> it.at("values").elements().contains(Json.of(app)));
+    }
+
     /** Asks to evict a pod, as a drain does, and returns whether the cluster allows it. */
     public boolean evict(String namespace, String pod) {
         var eviction = KubeObject.named("policy/v1", "Eviction", pod).json().compact();
@@ -90,12 +115,25 @@ public final class Kubelet implements AutoCloseable {
         }
         for (var variable : container.at("env").elements()) {
             var key = variable.at("valueFrom", "secretKeyRef");
-            var otherwise = key.isNull() ? variable.at("value").text() : "broken: no such key";
+            var otherwise =
+                    key.isNull()
+                            ? expanded(variable.at("value").text(), variables)
+                            : "broken: no such key";
             variables.put(
                     variable.at("name").text(),
                     data(namespace, "secrets/", key).getOrDefault(key.at("key").text(), otherwise));
         }
         return variables;
+    }
+
+    /** As in Kubernetes, a reference to a variable that does not exist yet stays as it is. */
+    private static String expanded(String value, Map<String, String> earlier) {
+        return REFERENCE
+                .matcher(value)
+                .replaceAll(
+                        it ->
+                                Matcher.quoteReplacement(
+                                        earlier.getOrDefault(it.group(1), it.group())));
     }
 
     private Map<String, String> data(String namespace, String kind, Json reference) {
@@ -107,6 +145,9 @@ public final class Kubelet implements AutoCloseable {
                                     "GET",
                                     path(namespace, kind + reference.at("name").text()),
                                     ""));
+            if (source.is("Status") && !reference.at("optional").isTrue()) {
+                values.put(reference.at("name").text(), "broken: no such object");
+            }
             source.json()
                     .at("data")
                     .members()

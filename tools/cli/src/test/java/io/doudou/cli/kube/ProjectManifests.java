@@ -17,7 +17,7 @@ public final class ProjectManifests {
 
     /** Read once, and from the project's own modules only, to save time. */
     private static final Set<String> DECLARED =
-            DeclaredOptions.nonSecret(
+            nonSecret(
                     Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
                             .map(Path::of)
                             .filter(
@@ -29,6 +29,12 @@ public final class ProjectManifests {
                             .toList());
 
     private ProjectManifests() {}
+
+    static Set<String> nonSecret(List<Path> classPath) {
+        try (var options = new DeclaredOptions(classPath)) {
+            return options.nonSecret();
+        }
+    }
 
     public static List<Manifests.Written> write(Path project, String service, String image) {
         return new Manifests(project, service, Map.of(), () -> DECLARED)
