@@ -1,13 +1,11 @@
 package io.doudou.cli;
 
-import io.doudou.system.SystemKeys;
-import java.util.Map;
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.cli.kube.ControlPlane;
 import io.doudou.cli.kube.Kubelet;
 import io.doudou.cli.shell.Program;
+import io.doudou.system.SystemKeys;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,6 +19,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -166,13 +166,22 @@ class EnvironmentsTest {
     }
 
     @Test
-    void aSystemOfTheLastReleaseIsUpdatedAndRolledBackWithoutARefusedCallOrItsOldKey() throws IOException {
+    void aSystemOfTheLastReleaseIsUpdatedAndRolledBackWithoutARefusedCallOrItsOldKey()
+            throws IOException {
         var place = new DepotNamespace(cluster, kubelet, "update", "prod");
         var keys = new SystemKeys(Map.of());
         var identity = "desk:" + keys.privateKey("desk");
-        place.kubectl("create secret generic doudou-system.depot --from-literal=identity.desk=" + keys.all().get("identity.desk"));
-        place.kubectl("create secret generic doudou-gossip --from-literal=GDD_MEM_KEY=" + keys.secret("gossip"));
- deployAsLastRelease(place, "stock", "GDD_SYSTEM_CALLERS: 'desk:%s'".formatted(keys.publicKey("desk")), "");
+        place.kubectl(
+                "create secret generic doudou-system.depot --from-literal=identity.desk="
+                        + keys.all().get("identity.desk"));
+        place.kubectl(
+                "create secret generic doudou-gossip --from-literal=GDD_MEM_KEY="
+                        + keys.secret("gossip"));
+        deployAsLastRelease(
+                place,
+                "stock",
+                "GDD_SYSTEM_CALLERS: 'desk:%s'".formatted(keys.publicKey("desk")),
+                "");
         deployAsLastRelease(place, "desk", "", "GDD_SYSTEM_IDENTITY: '%s'".formatted(identity));
         place.awaitPods();
 
@@ -185,16 +194,21 @@ class EnvironmentsTest {
             assertThat(place.variable(service, Kubelet.IMAGE)).endsWith("0.5.0");
             place.verify();
         }
-        assertThat(place.kubectl("get cm,secret,netpol -o name")).doesNotContain("stock-system", "desk-system");
+        assertThat(place.kubectl("get cm,secret,netpol -o name"))
+                .doesNotContain("stock-system", "desk-system");
     }
 
-    private static void deployAsLastRelease(DepotNamespace place, String service, String settings, String secrets) throws IOException {
+    private static void deployAsLastRelease(
+            DepotNamespace place, String service, String settings, String secrets)
+            throws IOException {
         var objects =
                 Files.readString(Path.of("src/test/resources/system-of-0.5.0.yaml"))
                         .replace("SERVICE", service)
                         .replace("SETTINGS", settings)
                         .replace("SECRETS", secrets);
-        place.kubectl("apply --server-side -f " + Files.writeString(folder.resolve("earlier.yaml"), objects));
+        place.kubectl(
+                "apply --server-side -f "
+                        + Files.writeString(folder.resolve("earlier.yaml"), objects));
     }
 
     @Test

@@ -34,15 +34,6 @@ public final class Rendering {
     private static final Set<String> DISPENSABLE =
             Set.of(PodSettings.DATABASE, "GDD_LOGIN_KEY_SET", "GDD_HTTP_TRUSTED_PROXIES");
 
-    private static final String HEADER =
-            """
-            # Written by "doudou svc render", so edits are lost. Change the profile, or add a patch to kustomization.yaml.
-            # service: %s
-            # profile: %s
-            # settings: %s
-            # wiring of the image: %s
-            """;
-
     private final Environment environment;
     private final Service program;
     private final String service;
@@ -265,13 +256,23 @@ public final class Rendering {
         var body = YamlText.of(marked(objects));
         var files = new SettingsFiles(environment.home());
         var header =
-                HEADER.formatted(
-                        service,
-                        String.join(
-                                ", ",
-                                settings.filesOfProfile().stream().map(files::label).toList()),
-                        fingerprint(settings, new ManifestTree(body, environment.rendered())),
-                        wiring);
+                """
+                # Written by "doudou svc render", so edits are lost. Change the profile, or add a patch to kustomization.yaml.
+                # service: %s
+                # profile: %s
+                # settings: %s
+                # wiring of the image: %s
+                """
+                        .formatted(
+                                service,
+                                String.join(
+                                        ", ",
+                                        settings.filesOfProfile().stream()
+                                                .map(files::label)
+                                                .toList()),
+                                fingerprint(
+                                        settings, new ManifestTree(body, environment.rendered())),
+                                wiring);
         var written = new ArrayList<Manifests.Written>();
         written.add(
                 Kustomizations.write(environment.rendered(), header.replace(" \n", "\n") + body));
