@@ -89,7 +89,7 @@ final class Deployments {
                         !takesOver && hasDefaultsBefore(StricterRule.DEPLOY_REMOVES_EDITS),
                         !hasDefaultsBefore(StricterRule.RENDERED_DEPLOYMENT),
                         build.place(project),
-                        build.service(project).or(() -> built(home)));
+                        () -> build.service(project).or(() -> built(home)));
         service.check(request);
         var programs =
                 later.stream()

@@ -79,6 +79,12 @@ final class SystemBuild {
         var rendering = new Rendering(environment, service, place(home), this::isDeclared);
         var terminal = context.terminal();
         rendering.warnings().forEach(terminal::warning);
+        var changed = rendering.changedSettings();
+        if (!changed.isEmpty()) {
+            terminal.line(
+                    "  %s gets other values of: %s"
+                            .formatted(Manifests.serviceName(home), String.join(", ", changed)));
+        }
         var local = rendering.leftAtHome();
         if (!local.isEmpty()) {
             terminal.line(

@@ -142,6 +142,8 @@ class EnvironmentsTest {
                 "patch cm stock-live -p"
                         + " {\"data\":{\"GDD_RATE_CALLER\":\"5/s\",\"GDD_RATE_ADDRESS\":\"7/s\"}}");
         assertThat(place.fails(clone, "stock", "deploy")).contains("GDD_RATE_CALLER was switched");
+        assertThat(place.fails(clone, "desk", "deploy --replace-secret GDD_SYSTEM_IDENTITY"))
+                .contains("svc secrets --rotate");
         var replacements = new AtomicInteger();
         Predicate<Program> untilSecondStep =
                 it -> !it.command().contains("patch") || replacements.incrementAndGet() < 2;

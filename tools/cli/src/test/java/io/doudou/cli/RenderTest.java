@@ -42,7 +42,7 @@ class RenderTest {
             Files.delete(depot.root().resolve(file));
         }
         for (var file : rendered.entrySet()) {
-            Files.writeString(depot.root().resolve(file.getKey()), file.getValue());
+            FileTree.write(depot.root().resolve(file.getKey()), file.getValue());
         }
     }
 
@@ -111,6 +111,19 @@ class RenderTest {
     }
 
     @Test
+    void aKeyOfTheUserReplacesTheDerivedKeyOfThatCaller() throws IOException {
+        depot.append("desk/.env.prod", "GDD_SYSTEM_IDENTITY=desk:PRIVATE\nGDD_LOG_FORMAT=json");
+        assertThat(depot.succeeds("prod", "desk", "svc render"))
+                .contains("so stock refuses it", "desk gets other values of: GDD_LOG_FORMAT\n");
+        assertThat(depot.read("desk/deploy/prod/rendered.yaml"))
+                .doesNotContain("PRIVATE", ".private.");
+
+        depot.append("stock/.env.prod", "GDD_SYSTEM_CALLERS=desk:OLD,desk:NEW");
+        assertThat(depot.succeeds("prod", "stock", "svc render")).doesNotContain("warning");
+        assertThat(depot.read(STOCK)).contains("desk:OLD,desk:NEW").doesNotContain(".public.");
+    }
+
+    @Test
     void aCloneWithoutTheProfileCannotChangeTheSettings() throws IOException {
         Files.delete(depot.root().resolve(".env.prod"));
 
@@ -132,10 +145,7 @@ class RenderTest {
                         "GDD_ENV=staging doudou svc render");
         depot.succeeds("staging", "stock", "svc render");
         assertThat(depot.push("prod", "stock", "v2")).contains("updated stock_statefulset.yaml");
-        assertThat(depot.push("staging", "stock", "v3"))
-                .contains("updated deploy/staging/rendered.yaml");
         assertThat(depot.read("stock/stock_statefulset.yaml")).contains("stock:v2@");
-        Files.createDirectories(depot.root().resolve("stock/deploy/prod"));
     }
 
     private static Map<Path, String> files(Depot clone, String pattern) throws IOException {

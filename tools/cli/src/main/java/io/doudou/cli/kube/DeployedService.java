@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Deploys, rolls back and removes the service of one manifest in one Kubernetes namespace. */
@@ -37,7 +38,7 @@ public final class DeployedService {
      * @param keepsEdits whether settings that were added by hand stay
      * @param isStrict whether the defaults have {@link StricterRule#RENDERED_DEPLOYMENT}
      * @param system that of the service, if its settings are derived
-     * @param program the built service, whose options the values are checked against
+     * @param program builds the service, whose options the values are checked against
      */
     public record Request(
             Path project,
@@ -47,7 +48,7 @@ public final class DeployedService {
             boolean keepsEdits,
             boolean isStrict,
             Optional<DeployedSystem> system,
-            Optional<Service> program) {}
+            Supplier<Optional<Service>> program) {}
 
     /**
      * @param service the name of its ConfigMap and Secret

@@ -68,6 +68,9 @@ public record DeployedSystem(
         var callers = new ArrayList<>(WiredPods.programsIn(variables.getOrDefault(key, "")));
         callers.removeAll(
                 WiredPods.programsIn(ContainerSettings.of(file.tree().get(), name()).text(key)));
+        if (file.isRendered()) {
+            callers.removeAll(WiredPods.programsIn(own.value(key)));
+        }
         variables.compute(key, (_, _) -> callers.isEmpty() ? null : String.join(",", callers));
         return variables;
     }
@@ -184,6 +187,23 @@ public record DeployedSystem(
                         .put("ingress", List.of(rule));
         return WiredPods.derived("networking.k8s.io/v1", "NetworkPolicy", name, name())
                 .with(spec, "spec");
+    }
+
+    /**
+     * For a program with a key of the user's: one sentence for each callee that does not know it.
+     */
+    List<String> warningsOfOwnIdentity(String environment) {
+        var key = SystemOptions.CALLERS.key();
+        Function<SystemProgram, String> callers =
+                it -> new Environment(homes.apply(it), environment).ofPods().text(key).orElse("");
+        return model.programs().stream()
+                .filter(it -> it.admits().contains(program.name()))
+                .filter(it -> !WiredPods.programsIn(callers.apply(it)).contains(program.name()))
+                .map(
+                        it ->
+                                "%s has your own key, so %s refuses it until its %s has the public key"
+                                        .formatted(program.name(), it.name(), key))
+                .toList();
     }
 
     /** Whether another program signs the system's tokens, and this one does not. */

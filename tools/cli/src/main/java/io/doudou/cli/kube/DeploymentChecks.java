@@ -4,8 +4,8 @@ import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Terminal;
 
 import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** Stops a deployment that would bring a wrong value, or a value into the wrong environment. */
@@ -16,21 +16,29 @@ record DeploymentChecks(
     void ofFiles() {
         Environment.at(file.path()).ifPresent(this::requireCurrent);
         var values = ContainerSettings.of(file.tree().get(), service).texts();
-        var origin = file.isRendered() ? "a patch" : String.valueOf(file.path().getFileName());
-        var mistakes = new ArrayList<String>();
-        request.program()
-                .ifPresent(
-                        program -> {
-                            try (var options = DeclaredOptions.of(program)) {
-                                mistakes.addAll(options.mistakes(values, _ -> origin));
-                            }
-                        });
+        if (file.isRendered()) {
+            // The rendering has checked these.
+            var rendered = ContainerSettings.of(ManifestTree.read(file.path()), service).texts();
+            values.entrySet().removeAll(rendered.entrySet());
+        }
+        var mistakes = values.isEmpty() ? List.<String>of() : mistakes(values);
         if (!mistakes.isEmpty() && (request.isStrict() || file.isRendered())) {
             throw new Failure(
                     "no node of %s could start".formatted(service),
                     mistakes.stream().map(it -> "  " + it).toList());
         }
         mistakes.forEach(it -> terminal.warning(it + ", or no node can start"));
+    }
+
+    private List<String> mistakes(Map<String, String> values) {
+        var program = request.program().get();
+        if (program.isEmpty()) {
+            return List.of();
+        }
+        var origin = file.isRendered() ? "a patch" : String.valueOf(file.path().getFileName());
+        try (var options = DeclaredOptions.of(program.get())) {
+            return options.mistakes(values, _ -> origin);
+        }
     }
 
     private void requireCurrent(Environment environment) {
@@ -47,7 +55,7 @@ record DeploymentChecks(
         }
         if (environment.missingFiles().isEmpty() && !Rendering.isCurrent(environment)) {
             throw new Failure(
-                    "the settings of %s have changed since its files were rendered; run: %s render"
+                    "the files of %s were rendered from other settings than this clone has; update your profile, or run: %s render"
                             .formatted(service, environment.command()));
         }
         var rendered = ManifestTree.read(environment.rendered()).generatedObjects();

@@ -7,17 +7,20 @@ import io.doudou.cli.project.Service;
 import io.doudou.codec.tree.Json;
 import io.doudou.option.Settings;
 import io.doudou.option.SettingsFiles;
+import io.doudou.system.SystemOptions;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Writes all objects of a service for one {@link Environment}. They follow from the classes, from
@@ -181,6 +184,10 @@ public final class Rendering {
                     "the Kubernetes files decide %s, not the profile; change it with a patch"
                             .formatted(String.join(", ", ignored)));
         }
+        var identity = SystemOptions.IDENTITY.key();
+        if (fitted.shipped().containsKey(identity) || fitted.isFromFile(identity)) {
+            system.ifPresent(it -> warnings.addAll(it.warningsOfOwnIdentity(environment.name())));
+        }
         if (program.isGateway()
                 && settings.isGossip()
                 && settings.remoteSeeds().isEmpty()
@@ -198,6 +205,21 @@ public final class Rendering {
         return ofThisMachine().shipped().keySet().stream()
                 .filter(name -> !names.contains(name) || settings.value(name).isEmpty())
                 .filter(name -> !settings.isChosen(name))
+                .toList();
+    }
+
+    /** The settings that get another value than the present files have. */
+    public List<String> changedSettings() {
+        if (!environment.exists()) {
+            return List.of();
+        }
+        var before =
+                ContainerSettings.of(ManifestTree.read(environment.rendered()), service).texts();
+        var after = ContainerSettings.of(tree(NO_REGISTRY + service), service).texts();
+        return Stream.concat(before.keySet().stream(), after.keySet().stream())
+                .filter(name -> !Objects.equals(before.get(name), after.get(name)))
+                .filter(name -> !WiredPods.LISTS.contains(name))
+                .distinct()
                 .toList();
     }
 
