@@ -39,7 +39,7 @@ public final class ProgramReader {
             if (Files.exists(module.resolve(Contract.FILE))) {
                 recorded.addAll(Contract.read(module.resolve(Contract.FILE)).wiring());
             }
-            hasRule |= CompiledDefaults.bindIn(module, StricterRule.SCHEMA_AGREEMENT);
+            hasRule |= CompiledDefaults.bindIn(module, StricterRule.RENDERED_DEPLOYMENT);
         }
         var lines = WiringLine.updated(recorded, WiringInCode.read(modules, sections));
         return new WiredProgram(lines, sections, settings)

@@ -81,7 +81,7 @@ public record ModuleContract(
     /** The same for a program of a system, whose file also records its wiring. */
     public ModuleContract withWiring(List<WiringLine> inCode) {
         boolean isRecorded =
-                !released.wiring().isEmpty() || hasDefaultsOf(StricterRule.SCHEMA_AGREEMENT);
+                !released.wiring().isEmpty() || hasDefaultsOf(StricterRule.RENDERED_DEPLOYMENT);
         return isRecorded
                 ? new ModuleContract(file, classes, released, current, Optional.of(inCode))
                 : this;
