@@ -83,7 +83,7 @@ class RenderTest {
                                                 Depot.OF_THE_LAPTOP, "secret-of", "kind: Secret"));
         assertThat(depot.read("desk/deploy/prod/rendered.yaml"))
                 .contains("name: desk.to.stock", "depot.private.desk")
-                .containsPattern("name: GDD_SYSTEM_WIRING\\s+value: .*calls stock")
+                .containsPattern("name: GDD_SYSTEM_WIRING\\s+value: .*calls=stock")
                 .doesNotContain("STOCK_SUPPLIER");
         assertThat(depot.read(STOCK)).contains("depot.public.desk").doesNotContain(".private.");
     }

@@ -219,6 +219,7 @@ public final class Rendering {
         return Stream.concat(before.keySet().stream(), after.keySet().stream())
                 .filter(name -> !Objects.equals(before.get(name), after.get(name)))
                 .filter(name -> !WiredPods.LISTS.contains(name))
+                .filter(name -> !name.equals(SystemOptions.WIRING.key()))
                 .distinct()
                 .toList();
     }
