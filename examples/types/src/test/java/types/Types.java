@@ -31,6 +31,8 @@ final class Types {
             throws ReflectiveOperationException {
         var environment = new HashMap<>(addresses(server));
         environment.putAll(LOCAL);
+        // The refusals of a third party would not be passed on.
+        environment.put("GDD_CLIENT_METADATA_FORWARD", "scalarsvc,shapesvc,placesvc,limitsvc");
         var application = application(environment).filter(relay::compare);
         for (var name : DocumentRelay.services()) {
             application.serve(relay.routes(name, application));
