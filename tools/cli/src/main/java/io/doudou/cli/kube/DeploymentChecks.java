@@ -3,10 +3,8 @@ package io.doudou.cli.kube;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Terminal;
 
-import java.nio.file.Files;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Stops a deployment that would bring a wrong value, or a value into the wrong environment. */
 record DeploymentChecks(
@@ -138,11 +136,7 @@ record DeploymentChecks(
 
     /** The running pods have the user's edits of that file, or are another environment. */
     private void requireNoManifest(Environment chosen) {
-        Stream.of(
-                        Manifests.deployment(chosen.home(), service),
-                        Manifests.statefulSet(chosen.home(), service))
-                .filter(Files::exists)
-                .findFirst()
+        Manifests.existing(chosen.home(), service, request.environment())
                 .ifPresent(
                         manifest -> {
                             throw new Failure(
