@@ -10,6 +10,7 @@ import io.doudou.process.ExitGuard;
 import io.doudou.process.Signals;
 import io.doudou.release.GeneratedFrom;
 import io.doudou.release.Release;
+import io.doudou.release.StricterRule;
 import io.doudou.time.Ticker;
 
 import org.jspecify.annotations.Nullable;
@@ -66,6 +67,9 @@ record Launch(Settings settings, @Nullable Logging logging) {
                                 ? live.get().settings(arguments)
                                 : IdeStart.settings(arguments));
         var warnings = new ArrayList<>(check(settings, plugins));
+        if (!plugins.programOptions().isEmpty()) {
+            warnings.addAll(checkRequired(settings, plugins));
+        }
         var launch = new Launch(settings, logging(settings));
         warnings.addAll(plugins.warnings(settings));
         warnings.addAll(idleTimeoutWarnings(settings));
@@ -106,6 +110,16 @@ record Launch(Settings settings, @Nullable Logging logging) {
             throw exitWithErrors(errors);
         }
         return settings.warnings(options);
+    }
+
+    private static List<String> checkRequired(Settings settings, Plugins plugins) {
+        var missing = RequiredSettings.missing(settings, plugins.programOptions());
+        if (!missing.isEmpty() && StricterRule.RENDERED_DEPLOYMENT.binds(settings)) {
+            throw exitWithErrors(missing);
+        }
+        return missing.stream()
+                .map(it -> it + " (an error from doudou.defaults 0.6.0 on)")
+                .toList();
     }
 
     /** Warns about the idle timeout of 60s that many go-doudou projects have in {@code .env}. */
