@@ -251,7 +251,7 @@ public enum StricterRule {
             "0.6.0",
             "svc push writes the Kubernetes files of each environment into the folder deploy, from"
                 + " .env.example and the profile; svc deploy refuses a wrong value; the contract"
-                + " file records the wiring of a system");
+                + " file records the wiring of a system; at run time: a missing required setting");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";
