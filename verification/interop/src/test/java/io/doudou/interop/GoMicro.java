@@ -25,7 +25,7 @@ enum GoMicro {
         return command;
     }
 
-    private synchronized Path program() {
+    synchronized Path program() {
         return switch (this) {
             case MICRO5 -> new GoBuild("micro5").folder("micro5").program();
             case MICRO1 ->

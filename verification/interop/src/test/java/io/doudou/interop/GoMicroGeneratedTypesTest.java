@@ -13,6 +13,7 @@ import io.doudou.stream.Source;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -35,6 +36,7 @@ import java.util.Map;
  * }</pre>
  */
 @Tag("system")
+@ExtendWith(GoMicroBuilt.class)
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GoMicroGeneratedTypesTest {
 

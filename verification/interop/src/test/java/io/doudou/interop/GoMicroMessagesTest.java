@@ -18,6 +18,7 @@ import io.doudou.stream.Source;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,6 +35,7 @@ import java.util.concurrent.CountDownLatch;
  * same file, call each other in JSON, go-micro's default encoding.
  */
 @Tag("system")
+@ExtendWith(GoMicroBuilt.class)
 @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class GoMicroMessagesTest {
 

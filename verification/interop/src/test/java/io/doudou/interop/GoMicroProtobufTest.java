@@ -8,6 +8,7 @@ import io.doudou.http.ServiceClient;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -18,6 +19,7 @@ import java.util.Map;
 
 /** Programs of go-micro and Java services call each other in protobuf, whose messages are Go's. */
 @Tag("system")
+@ExtendWith(GoMicroBuilt.class)
 @Timeout(300)
 class GoMicroProtobufTest {
 

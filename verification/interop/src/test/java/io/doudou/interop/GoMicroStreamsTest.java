@@ -15,6 +15,7 @@ import io.doudou.http.ServiceClient;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -28,6 +29,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /** Programs of go-micro and Java services stream to each other at fixed addresses. */
 @Tag("system")
+@ExtendWith(GoMicroBuilt.class)
 @Timeout(300)
 class GoMicroStreamsTest {
 

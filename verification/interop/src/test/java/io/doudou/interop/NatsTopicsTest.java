@@ -6,6 +6,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Programs of go-micro and of ours publish to each other over a real server of NATS. */
 @Tag("system")
+@ExtendWith(GoMicroBuilt.class)
 @Timeout(300)
 class NatsTopicsTest {
 

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Programs of go-micro and Java publish to each other over a real server of RabbitMQ. */
 @Tag("system")
+@ExtendWith(GoMicroBuilt.class)
 @Timeout(300)
 class RabbitmqTopicsTest {
 
