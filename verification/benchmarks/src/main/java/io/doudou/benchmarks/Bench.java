@@ -29,8 +29,21 @@ record Bench(Plan plan, LoadGenerator generator, List<String> scenarios, Report 
         var scenarios = Parts.selected(arguments, SCENARIOS);
         var bench = new Bench(Plan.of(arguments), LoadGenerator.best(), scenarios, new Report());
         bench.report.line("the load comes from %s", bench.generator.name());
-        bench.http();
+        if (arguments.contains(AgainstBench.FLAG)) {
+            bench.against(AgainstBench.of(arguments, bench.generator, bench.report));
+        } else {
+            bench.http();
+        }
         bench.report.end(arguments);
+    }
+
+    private void against(AgainstBench other) throws IOException {
+        if (scenarios.contains("post")) {
+            other.compare("post", BenchRequest.postPage());
+        }
+        if (scenarios.contains("get")) {
+            other.compare("get", BenchRequest.getUser());
+        }
     }
 
     private void http() throws IOException {

@@ -11,7 +11,7 @@ import java.util.List;
  * The jar's entry point: runs a benchmark, or one of the processes that benchmarks start.
  *
  * <pre>{@code
- * bench http [--quick] [--only post,get,gateway,start]
+ * bench http [--quick] [--only post,get,gateway,start] [--against CHECKOUT]
  * bench gateway [--quick] [--only requests,open]
  * bench shapes [--quick] [--only KIND]
  * bench fair [--quick]
