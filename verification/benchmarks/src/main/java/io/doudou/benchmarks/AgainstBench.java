@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 
 /**
@@ -21,13 +22,13 @@ record AgainstBench(Path otherJar, LoadGenerator generator, Report report) {
     static final String FLAG = "--against";
 
     private static final String JAR = "verification/benchmarks/target/doudou-benchmarks.jar";
-    private static final int JVMS = 3;
-
-    /** The JIT compiler shares the cores with the load, and needs this long. */
-    private static final Duration WARM = Duration.ofSeconds(30);
-
+    private static final int JVMS = 5;
     private static final Duration SLICE = Duration.ofSeconds(1);
     private static final int SLICES = 15;
+    private static final int WARM_ROUNDS_MAX = 40;
+
+    /** A JVM is warm when its JIT compiler takes less than this share of its CPU time. */
+    private static final double COMPILING_MAX = 0.03;
 
     /** For the checkout that follows {@link #FLAG}. */
     static AgainstBench of(List<String> arguments, LoadGenerator generator, Report report) {
@@ -40,19 +41,44 @@ record AgainstBench(Path otherJar, LoadGenerator generator, Report report) {
         return new AgainstBench(jar, generator, report);
     }
 
-    void compare(String scenario, BenchRequest request) throws IOException {
+    /** Measures the requests, by the name of their scenario. */
+    void compare(Map<String, BenchRequest> requests) throws IOException {
         var sides = new ArrayList<Comparison.Side>();
         try {
             for (int i = 0; i < JVMS; i++) {
                 sides.add(new Comparison.Side("this", ServerProcess.start("users", Bench.SERVICE)));
                 sides.add(new Comparison.Side("other", startOther()));
             }
-            report.progress(scenario);
-            var plan = new Plan(WARM, SLICE, SLICES, 0);
-            print(scenario, new Comparison(generator, request).measure(sides, plan));
+            for (var each : requests.entrySet()) {
+                warm(sides, each.getValue());
+                report.progress(each.getKey());
+                var comparison = new Comparison(generator, each.getValue());
+                print(each.getKey(), comparison.measure(sides, SLICES, SLICE));
+            }
         } finally {
             sides.forEach(side -> side.server().close());
         }
+    }
+
+    /** All JVMs get the same load, in turns, so that their compilers work side by side. */
+    private void warm(List<Comparison.Side> sides, BenchRequest request) throws IOException {
+        for (int round = 0; round < WARM_ROUNDS_MAX; round++) {
+            var before = new ArrayList<ThreadTimes>();
+            for (var side : sides) {
+                before.add(ThreadTimes.of(side.server().pid()));
+            }
+            sides.forEach(side -> generator.run(side.server().port(), request, SLICE));
+            double most = 0;
+            for (int i = 0; i < sides.size(); i++) {
+                var spent = ThreadTimes.of(sides.get(i).server().pid()).since(before.get(i));
+                most = Math.max(most, (double) spent.compiling() / spent.total());
+            }
+            report.progress("compiling takes up to %.0f %% of the CPU time".formatted(100 * most));
+            if (most < COMPILING_MAX) {
+                return;
+            }
+        }
+        report.line("the JIT compiler is still at work, and its time counts");
     }
 
     private ServerProcess startOther() throws IOException {

@@ -3,6 +3,7 @@ package io.doudou.benchmarks;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -38,12 +39,11 @@ record Bench(Plan plan, LoadGenerator generator, List<String> scenarios, Report 
     }
 
     private void against(AgainstBench other) throws IOException {
-        if (scenarios.contains("post")) {
-            other.compare("post", BenchRequest.postPage());
-        }
-        if (scenarios.contains("get")) {
-            other.compare("get", BenchRequest.getUser());
-        }
+        var requests = new LinkedHashMap<String, BenchRequest>();
+        requests.put("post", BenchRequest.postPage());
+        requests.put("get", BenchRequest.getUser());
+        requests.keySet().retainAll(scenarios);
+        other.compare(requests);
     }
 
     private void http() throws IOException {
