@@ -101,8 +101,19 @@ final class AddedMembers {
             // The record for unknown subtypes keeps all members, but no request is read into it.
             breaks.accept(MemberBreaks.only(unknown, Role.REQUEST));
         } else if (!match.before.get(Attribute.FALLBACK).isEmpty()) {
-            writeBack.ofSameType().ifPresent(write -> overwritten(now, write));
+            writeBack
+                    .ofSameType()
+                    .ifPresentOrElse(write -> overwritten(now, write), () -> readAsFallback(now));
         }
+    }
+
+    /** The program has chosen the fallback, so the order of deployment is advice. */
+    private void readAsFallback(Member constant) {
+        var change =
+                "is new, and an old node runs a call with it as %s"
+                        .formatted(match.before.get(Attribute.FALLBACK));
+        var misread = found.of(constant, change, "", Direction.OLD_READERS);
+        breaks.accept(MemberBreaks.only(misread, Role.REQUEST).with(Effect.TOLERATED));
     }
 
     private void overwritten(Member constant, Use write) {

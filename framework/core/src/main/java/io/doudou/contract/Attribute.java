@@ -45,7 +45,7 @@ public enum Attribute {
     DEPRECATED,
     /** Unknown alternatives are read; with a value, as that constant, which is then sent on. */
     FALLBACK,
-    /** The value may be absent, but not null. */
+    /** Writers leave null out. Readers refuse it, unless the attribute is {@code writing}. */
     OMITS_NULL,
     /** The value came after its request was released, so a node may lack it. */
     ADDED,

@@ -253,7 +253,7 @@ final class MemberComparison {
     }
 
     private void compareNulls(Member old, Member now) {
-        if (match.hasRules() && old.has(Attribute.OMITS_NULL) != now.has(Attribute.OMITS_NULL)) {
+        if (match.hasRules() && (refusesNullOf(old, now) || refusesNullOf(now, old))) {
             breaks.accept(
                     MemberBreaks.whereValidated(
                             now.has(Attribute.OMITS_NULL)
@@ -270,6 +270,12 @@ final class MemberComparison {
                                             "Keep @OmitNull",
                                             Direction.OLD_READERS)));
         }
+    }
+
+    private static boolean refusesNullOf(Member writer, Member reader) {
+        return !writer.has(Attribute.OMITS_NULL)
+                && reader.has(Attribute.OMITS_NULL)
+                && reader.get(Attribute.OMITS_NULL).isEmpty();
     }
 
     private void removed(Member old) {

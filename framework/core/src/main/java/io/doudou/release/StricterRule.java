@@ -210,6 +210,10 @@ public enum StricterRule {
             "0.5.0",
             "no error, but another header: an event has the name of the user whose request caused"
                     + " it"),
+    TRANSLATED_FAULTS(
+            "0.5.0",
+            "no error, but other texts: the code of a fault is a key of ValidationMessages, and a"
+                    + " caller's languages after English do not count"),
     MIGRATION_VERSIONS("0.5.0", "two migrations with one version"),
     SCHEMA_AGREEMENT(
             "0.6.0",
@@ -226,6 +230,14 @@ public enum StricterRule {
             "0.6.0",
             "no error, but other responses: a third party's refusal is a 502 for your caller, and a"
                     + " gateway sends a third party no cookies and no Authorization"),
+    OMITTED_NULLS(
+            "0.6.0",
+            "no error, but more requests: a member with @OmitNull accepts null; doudou name refuses"
+                    + " -o"),
+    IGNORED_SETTINGS(
+            "0.6.0",
+            "at startup: an empty live setting, and GDD_LOG_PATH beside a configured logging"
+                    + " library; OTEL_ settings of .env files reach OpenTelemetry"),
     REPLICATED_EVENTS(
             "0.6.0",
             "no error, but a wait: an outbox keeps an event until a replica of Redis has it"),

@@ -9,16 +9,16 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Omits a null record component from the JSON object instead of writing {@code null}, and rejects
- * {@code null} in requests. On a record it applies to all components.
+ * Omits a null record component from the JSON object instead of writing {@code null}. On a record
+ * it applies to all components.
  *
  * <pre>{@code
  * @OmitNull
  * record Box(long width, @Nullable Long height) {} // {"width":1}
  * }</pre>
  *
- * <p>On an interface it applies to parameters: an empty string no longer counts as missing, so
- * {@code ?size=} is refused.
+ * <p>On an interface it makes requests strict: {@code null} is refused for such a component, and an
+ * empty parameter such as {@code ?size=} no longer counts as missing.
  */
 @Api
 @Documented

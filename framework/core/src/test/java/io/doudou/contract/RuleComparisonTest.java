@@ -36,6 +36,33 @@ class RuleComparisonTest {
                 .isEqualTo(effects);
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "'', omits-null, 1",
+        "omits-null, '', 1",
+        "'', omits-null=writing, 0",
+        "omits-null=writing, '', 0",
+        "omits-null, omits-null=writing, 0"
+    })
+    void leavingNullOutMattersOnlyIfReadersRefuseIt(String before, String after, int breaks) {
+        assertThat(Comparison.between(withTag(before), withTag(after), LocalDate.EPOCH))
+                .hasSize(breaks);
+    }
+
+    private static Contract withTag(String attribute) {
+        return Contract.parse(
+                """
+                format 2
+                service shop.Orders orders
+                  method add route="POST /order"
+                    takes Order
+                  record Order
+                    field tag string? #1 optional %s
+                end
+                """
+                        .formatted(attribute));
+    }
+
     private static Contract contract(String access) {
         return Contract.parse(
                 """

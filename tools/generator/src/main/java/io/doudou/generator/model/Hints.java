@@ -14,7 +14,7 @@ import java.util.Optional;
  *     separately
  * @param isFlattened whether the value is flattened: a parameter into names with brackets, a map
  *     component into members of the enclosing object
- * @param omitsNull whether the value may be omitted, but not sent as null or an empty string
+ * @param nulls what becomes of null
  * @param xml the XML mapping; empty if it is the same as in JSON
  */
 public record Hints(
@@ -23,8 +23,17 @@ public record Hints(
         List<String> mediaTypes,
         String separator,
         boolean isFlattened,
-        boolean omitsNull,
+        Nulls nulls,
         Optional<XmlNames> xml) {
+
+    /** What writers and readers do with null. */
+    public enum Nulls {
+        WRITTEN,
+        /** Writers leave it out, and readers accept it. */
+        OMITTED,
+        /** Writers leave it out, and a request may have neither null nor an empty parameter. */
+        REFUSED
+    }
 
     /** No hints. */
     public static final Hints NONE = new Hints(Optional.empty(), Optional.empty(), List.of());
@@ -35,27 +44,32 @@ public record Hints(
 
     /** Hints for a value with the default serialization. */
     public Hints(Optional<String> defaultValue, Optional<String> example, List<String> mediaTypes) {
-        this(defaultValue, example, mediaTypes, "", false, false, Optional.empty());
+        this(defaultValue, example, mediaTypes, "", false, Nulls.WRITTEN, Optional.empty());
     }
 
     /** A copy for a body with these media types, the first of which is JSON. */
     public Hints ofBody(List<String> types) {
-        return new Hints(defaultValue, example, types, separator, isFlattened, omitsNull, xml);
+        return new Hints(defaultValue, example, types, separator, isFlattened, nulls, xml);
     }
 
     /** A copy for a list that is sent as one delimited string. */
     public Hints separatedBy(String text) {
-        return new Hints(defaultValue, example, mediaTypes, text, isFlattened, omitsNull, xml);
+        return new Hints(defaultValue, example, mediaTypes, text, isFlattened, nulls, xml);
     }
 
     /** A copy for a flattened value. */
     public Hints flattened() {
-        return new Hints(defaultValue, example, mediaTypes, separator, true, omitsNull, xml);
+        return new Hints(defaultValue, example, mediaTypes, separator, true, nulls, xml);
     }
 
-    /** A copy for a value that may be omitted but not null. */
-    public Hints omittingNull() {
-        return new Hints(defaultValue, example, mediaTypes, separator, isFlattened, true, xml);
+    /** A copy that treats null in another way. */
+    public Hints with(Nulls other) {
+        return new Hints(defaultValue, example, mediaTypes, separator, isFlattened, other, xml);
+    }
+
+    /** Whether null is left out when the value is written. */
+    public boolean omitsNull() {
+        return nulls != Nulls.WRITTEN;
     }
 
     /** A copy with this XML mapping. */
@@ -66,7 +80,7 @@ public record Hints(
                 mediaTypes,
                 separator,
                 isFlattened,
-                omitsNull,
+                nulls,
                 Optional.of(names));
     }
 }

@@ -34,11 +34,17 @@ final class ComponentReader {
     private final ReaderContext context;
     private final TypeReader types;
     private final HintReader hints;
+    private boolean isInStrictService;
 
     ComponentReader(ReaderContext context, DeclarationReader declarations, TypeReader types) {
         this.context = context;
         this.hints = new HintReader(context, declarations);
         this.types = types;
+    }
+
+    /** A service with {@code OmitNull} refuses all that its OpenAPI document does not allow. */
+    void begin(TypeElement service) {
+        isInStrictService = Annotations.has(service, OMIT_NULL);
     }
 
     /**
@@ -68,7 +74,7 @@ final class ComponentReader {
                     (Annotations.has(component, OMIT_NULL) || Annotations.has(record, OMIT_NULL))
                             && !ForeignReader.isNullIfSet(component);
             var named = xmlNames(component).map(read::inXml).orElse(read);
-            var annotated = omitsNull ? named.omittingNull() : named;
+            var annotated = omitsNull ? named.with(omittedNulls()) : named;
             var wire = Annotations.wire(component);
             boolean isRequired =
                     isRequired(use, wire)
@@ -89,6 +95,12 @@ final class ComponentReader {
                             here.origin()));
         }
         return components;
+    }
+
+    private Hints.Nulls omittedNulls() {
+        return isInStrictService || !StricterRule.OMITTED_NULLS.binds(context.options().defaults())
+                ? Hints.Nulls.REFUSED
+                : Hints.Nulls.OMITTED;
     }
 
     /** The constraints whose targets allow only the field, or whose accessor is written out. */

@@ -66,6 +66,10 @@ final class DeclarationReader {
         this.wrappers = new WrapperReader(context, types, components, converters);
     }
 
+    ComponentReader components() {
+        return components;
+    }
+
     Converters converters() {
         return converters;
     }

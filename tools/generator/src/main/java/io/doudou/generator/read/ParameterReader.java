@@ -142,7 +142,7 @@ final class ParameterReader {
         var method = element.getEnclosingElement();
         var service = method == null ? null : method.getEnclosingElement();
         return service != null && Annotations.has(service, ComponentReader.OMIT_NULL)
-                ? read.omittingNull()
+                ? read.with(Hints.Nulls.REFUSED)
                 : read;
     }
 

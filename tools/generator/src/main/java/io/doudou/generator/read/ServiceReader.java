@@ -46,6 +46,7 @@ public final class ServiceReader extends ModelReader {
     /** Reads the interface. The result is valid only if {@link #problems} is empty. */
     public Service read(TypeElement type) {
         declarations.converters().begin(type);
+        declarations.components().begin(type);
         var site = Site.of(type);
         checkDeclaration(type, site);
         applyAccessRules(type);

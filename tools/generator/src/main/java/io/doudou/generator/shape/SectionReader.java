@@ -10,6 +10,7 @@ import io.doudou.generator.model.AccessRule;
 import io.doudou.generator.model.BodyKind;
 import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Declaration;
+import io.doudou.generator.model.Hints;
 import io.doudou.generator.model.Method;
 import io.doudou.generator.model.Origin;
 import io.doudou.generator.model.Parameter;
@@ -392,11 +393,11 @@ public final class SectionReader {
                         .add(
                                 Attribute.ENCODING,
                                 rules.notSent().contains(component.name()) ? "not-sent" : "");
+        var nulls = component.use().nullable() ? component.hints().nulls() : Hints.Nulls.WRITTEN;
         attributes
                 .flag(Attribute.DEPRECATED, component.origin().isDeprecated())
-                .flag(
-                        Attribute.OMITS_NULL,
-                        component.hints().omitsNull() && component.use().nullable());
+                .flag(Attribute.OMITS_NULL, nulls == Hints.Nulls.REFUSED)
+                .add(Attribute.OMITS_NULL, nulls == Hints.Nulls.OMITTED ? "writing" : "");
         locate(record.name(), component.wireName(), component.origin());
         return new Member(
                 Member.Kind.FIELD,

@@ -5,6 +5,7 @@ import com.palantir.javapoet.NameAllocator;
 
 import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Declaration;
+import io.doudou.generator.model.Hints;
 import io.doudou.generator.model.ScalarKind;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
@@ -157,7 +158,7 @@ final class ReadRecord {
     private static boolean refusesNull(Component component) {
         var hints = component.hints();
         return (component.use().refusesNull() && !hints.isFlattened())
-                || (hints.omitsNull() && acceptsNull(component));
+                || (hints.nulls() == Hints.Nulls.REFUSED && acceptsNull(component));
     }
 
     /** Whether JSON null is accepted: as null, or as an empty list, map or byte array. */
