@@ -35,10 +35,14 @@ record HelpText(List<Option<?>> own, List<Option<?>> others) {
 
     /** The program's own options, and those that a first start needs. */
     String basics() {
-        var basics = others.stream().filter(option -> BASICS.containsKey(option.key())).toList();
+        var basics = others.stream().filter(HelpText::isBasic).toList();
         return text(basics)
                 + "\n--help-all lists %s more; the manual explains them in docs/reference/options.md.\n"
                         .formatted(others.size() - basics.size());
+    }
+
+    static boolean isBasic(Option<?> option) {
+        return BASICS.containsKey(option.key());
     }
 
     String all() {

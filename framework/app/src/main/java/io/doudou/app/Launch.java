@@ -5,6 +5,7 @@ import io.doudou.http.HttpOptions;
 import io.doudou.http.LogLevels;
 import io.doudou.http.Route;
 import io.doudou.option.LiveSettings;
+import io.doudou.option.ProgramSettings;
 import io.doudou.option.Settings;
 import io.doudou.process.ExitGuard;
 import io.doudou.process.Signals;
@@ -61,15 +62,14 @@ record Launch(Settings settings, @Nullable Logging logging) {
             throw exitWithHelp(words.contains(HELP_ALL) ? help.all() : help.basics());
         }
         var live = LivePort.current();
-        var settings =
-                withLive(
-                        live.isPresent()
-                                ? live.get().settings(arguments)
-                                : IdeStart.settings(arguments));
+        var given =
+                live.isPresent() ? live.get().settings(arguments) : IdeStart.settings(arguments);
+        var settings = withLive(ProgramSettings.withOwnFlags(given, plugins.programOptions()));
         var warnings = new ArrayList<>(check(settings, plugins));
         if (!plugins.programOptions().isEmpty()) {
             warnings.addAll(checkRequired(settings, plugins));
         }
+        warnings.addAll(TelemetrySettings.passOn(settings));
         var launch = new Launch(settings, logging(settings));
         warnings.addAll(plugins.warnings(settings));
         warnings.addAll(idleTimeoutWarnings(settings));
@@ -146,8 +146,8 @@ record Launch(Settings settings, @Nullable Logging logging) {
     private static Logging logging(Settings settings) {
         try {
             return Logging.start(settings);
-        } catch (IllegalArgumentException noFile) {
-            throw exitWithErrors(List.of(String.valueOf(noFile.getMessage())));
+        } catch (IllegalArgumentException wrongPath) {
+            throw exitWithErrors(List.of(String.valueOf(wrongPath.getMessage())));
         }
     }
 

@@ -4,6 +4,7 @@ import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
 import io.doudou.option.LiveSettings;
 import io.doudou.option.Settings;
+import io.doudou.release.StricterRule;
 import io.doudou.task.Worker;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
@@ -49,6 +50,15 @@ final class LiveWatch implements Feature {
     static Settings addTo(Settings settings) {
         return LiveSettings.addTo(
                 settings, settings.get(ApplicationOptions.LIVE_SETTINGS), Ticker.system().now());
+    }
+
+    @Override
+    public void configure(ServerPlan plan) {
+        var settings = plan.settings();
+        var live = LiveSettings.of(settings);
+        if (live.hasFile() && StricterRule.IGNORED_SETTINGS.binds(settings)) {
+            live.requireValuesAtStart(settings, plugins.optionsFor(settings));
+        }
     }
 
     /** All parts that follow the settings have started by now. */

@@ -5,7 +5,9 @@ import io.doudou.logging.Console;
 import io.doudou.logging.LogLine;
 import io.doudou.logging.LogWriter;
 import io.doudou.logging.StandardOutput;
+import io.doudou.option.Option;
 import io.doudou.option.Settings;
+import io.doudou.release.StricterRule;
 import io.doudou.time.Ticker;
 
 import java.io.FileOutputStream;
@@ -71,7 +73,7 @@ record Logging(
     /**
      * Starts logging according to the settings, or through a configured logging library.
      *
-     * @throws IllegalArgumentException when the log file cannot be opened
+     * @throws IllegalArgumentException when the log file cannot be opened, or would stay empty
      */
     static Logging start(Settings settings) {
         var console = Console.ofProcess();
@@ -81,6 +83,11 @@ record Logging(
                     writers(settings, format, console), format, console, Optional.empty());
         }
         var library = findLibrary();
+        if (settings.has(ApplicationOptions.LOG_PATH)
+                && library.filter(LogLibrary::isConfigured).isPresent()
+                && StricterRule.IGNORED_SETTINGS.binds(settings)) {
+            throw new IllegalArgumentException(withoutEffect(ApplicationOptions.LOG_PATH));
+        }
         var writers =
                 library.filter(LogLibrary::isConfigured)
                         .map(all -> List.of(output(new LibraryOutput(all), console.charset())))
@@ -110,11 +117,17 @@ record Logging(
             library.level("", level);
         }
         if (settings.has(ApplicationOptions.LOG_PATH)) {
-            LOG.log(
-                    System.Logger.Level.WARNING,
-                    "{0} has no effect, because the program configures a logging library",
-                    ApplicationOptions.LOG_PATH.key());
+            LOG.log(System.Logger.Level.WARNING, withoutEffect(ApplicationOptions.LOG_PATH));
         }
+        if (settings.get(ApplicationOptions.LOG_FORMAT) == LogFormat.JSON) {
+            LOG.log(System.Logger.Level.WARNING, withoutEffect(ApplicationOptions.LOG_FORMAT));
+        }
+    }
+
+    private static String withoutEffect(Option<?> option) {
+        return option.key()
+                + " has no effect, because the program configures a logging library: remove it,"
+                + " and use that configuration";
     }
 
     private static List<LogWriter> writers(Settings settings, LogFormat format, Console console) {

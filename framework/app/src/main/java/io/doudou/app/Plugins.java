@@ -108,12 +108,18 @@ record Plugins(
                         prefix ->
                                 option.flagName().startsWith(Option.text(prefix, "").flagName())));
         for (var other : others) {
-            if (other != option && other.flagName().equals(option.flagName())) {
+            if (other != option && other.flagName().equals(option.flagName()) && !yields(other)) {
                 throw new IllegalArgumentException(
                         "the program's option %s clashes with the existing option %s"
                                 .formatted(option.key(), other.key()));
             }
         }
+    }
+
+    /** A later release must be free to add options. So only the basic ones insist on their flag. */
+    private boolean yields(Option<?> other) {
+        return !HelpText.isBasic(other)
+                && programOptions.stream().noneMatch(own -> own.key().equals(other.key()));
     }
 
     /** Every option that the application and its plugins read. */

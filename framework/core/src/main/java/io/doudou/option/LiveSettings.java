@@ -239,8 +239,20 @@ public final class LiveSettings {
     }
 
     /**
+     * @throws IllegalArgumentException if the file had an empty value at startup, whose default
+     *     might turn a feature on
+     */
+    public void requireValuesAtStart(Settings settings, List<Option<?>> known) {
+        for (var option : withUsed(known)) {
+            if (lacksValue(option, atStart.texts(), settings)) {
+                throw new IllegalArgumentException(emptiness(option));
+            }
+        }
+    }
+
+    /**
      * The mistakes that the file had at startup, one sentence for each name: it resembles that of
-     * an option, or its value is empty. They stop no startup, which may be a restart under load.
+     * an option, or its value is empty.
      */
     public Map<String, String> mistakesAtStart(Settings settings, List<Option<?>> known) {
         var options = withUsed(known);

@@ -235,6 +235,21 @@ public final class Settings {
         return new Settings(sources, program, unreadable, fileWarnings, files.unread(), live);
     }
 
+    Settings reservingFlags(List<Option<?>> options) {
+        var owners = new HashMap<String, String>();
+        for (var option : options) {
+            owners.put(option.flagName(), option.key());
+        }
+        var all = new ArrayList<SettingsSource>();
+        for (var each : sources) {
+            all.add(
+                    each.isCommandLine()
+                            ? new SettingsSource(each.origin(), each.texts(), true, owners)
+                            : each);
+        }
+        return new Settings(all, program, unreadable, fileWarnings, files, live);
+    }
+
     Settings with(LiveSettings values) {
         return new Settings(sources, program, unreadable, fileWarnings, files, values);
     }

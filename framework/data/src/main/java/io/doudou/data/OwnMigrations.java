@@ -2,11 +2,13 @@ package io.doudou.data;
 
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
+import io.doudou.release.StricterRule;
 import io.doudou.system.TemporaryDatabase;
 
 import org.jspecify.annotations.Nullable;
 
 import java.io.IOException;
+import java.lang.System.Logger.Level;
 import java.net.URI;
 import java.net.URL;
 import java.nio.file.Path;
@@ -63,9 +65,13 @@ final class OwnMigrations extends ClassLoader {
                 && flywayUrl != null
                 && !flywayUrl.isBlank()
                 && !url.startsWith(flywayUrl)) {
-            throw new IllegalArgumentException(
-                    "FLYWAY_URL would take the migrations of this test to another database: remove"
-                            + " it from the environment of the tests");
+            var advice =
+                    "FLYWAY_URL may take the migrations of this test to another database: remove"
+                            + " it from the environment of the tests";
+            if (StricterRule.ONE_WAY_TO_TEST.binds(settings)) {
+                throw new IllegalArgumentException(advice);
+            }
+            System.getLogger(Database.class.getName()).log(Level.WARNING, advice);
         }
     }
 

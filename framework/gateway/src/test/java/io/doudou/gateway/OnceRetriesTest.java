@@ -17,6 +17,7 @@ import io.doudou.http.ClientOptions;
 import io.doudou.http.Passing;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
+import io.doudou.http.client.RawNode;
 import io.doudou.option.Settings;
 import io.doudou.testkit.FreePort;
 
@@ -44,6 +45,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** Typed clients and the gateway repeat a call only among nodes that promise {@code @Once}. */
@@ -220,6 +222,30 @@ class OnceRetriesTest {
         assertThat(client.postPayment(new Payment(account, 5)).text()).isEqualTo(account);
         assertThat(REACHED).hasSize(2);
         assertThat(BANK.writes(account)).isOne();
+    }
+
+    @Test
+    void aProxyThatHangsUpOnTheQuestionGetsEachCallOnce() throws Exception {
+        var calls = new AtomicInteger();
+        RawNode.NodeScript script =
+                connection -> {
+                    if (connection.request().headerLines().getFirst().startsWith("POST")) {
+                        calls.incrementAndGet();
+                        connection.send(
+                                RawNode.response(
+                                        "503 Unavailable\r\nConnection: close",
+                                        "text/plain",
+                                        "down"));
+                    }
+                };
+        try (var proxy = new RawNode(script);
+                var caller =
+                        Application.from("--payments=" + proxy.address(), "--client-timeout=1m")) {
+            assertThatThrownBy(() -> PaymentsClient.of(caller).postPayment(new Payment("a", 5)))
+                    .isInstanceOfSatisfying(
+                            Fault.class, fault -> assertThat(fault.status()).isEqualTo(503));
+            assertThat(calls).hasValue(1);
+        }
     }
 
     @Test

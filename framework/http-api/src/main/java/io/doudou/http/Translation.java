@@ -3,6 +3,8 @@ package io.doudou.http;
 import io.doudou.fault.Fault;
 import io.doudou.fault.Problem;
 import io.doudou.http.language.MessageBundles;
+import io.doudou.option.Settings;
+import io.doudou.release.StricterRule;
 
 import org.jspecify.annotations.Nullable;
 
@@ -31,7 +33,9 @@ final class Translation implements Filter {
      * @param resources opens a file of the service, or gives null
      */
     Translation(Function<String, @Nullable InputStream> resources) {
-        this.bundles = new MessageBundles(resources);
+        this.bundles =
+                new MessageBundles(
+                        resources, StricterRule.TRANSLATED_FAULTS.binds(Settings.none()));
     }
 
     @Override

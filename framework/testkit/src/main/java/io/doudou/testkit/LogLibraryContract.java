@@ -84,6 +84,13 @@ public abstract class LogLibraryContract {
 
     /** Starts the program and waits until it listens. */
     private void start(List<String> options, String... settings) throws IOException {
+        program = launch(options, settings);
+        var match = LISTENING.matcher(line("listening on "));
+        assertThat(match.find()).isTrue();
+        address = match.group(1);
+    }
+
+    private Process launch(List<String> options, String... settings) throws IOException {
         var command = new ArrayList<String>();
         command.add(ProcessHandle.current().info().command().orElseThrow());
         command.addAll(options);
@@ -95,10 +102,7 @@ public abstract class LogLibraryContract {
         command.addAll(List.of(settings));
         var builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().keySet().removeIf(name -> name.startsWith("GDD_"));
-        program = builder.start();
-        var match = LISTENING.matcher(line("listening on "));
-        assertThat(match.find()).isTrue();
-        address = match.group(1);
+        return builder.start();
     }
 
     /** Reads until a line contains this text. */
@@ -170,6 +174,24 @@ public abstract class LogLibraryContract {
         level("debug");
         get("/order");
         assertThat(line("details")).isEqualTo("DEBUG|Orders" + call + "details");
+    }
+
+    @Test
+    void aLogFileThatWouldStayEmptyStopsANewProgram() throws Exception {
+        program = launch(List.of(configuration(folder)), "--log-path=logs", "--defaults=0.6.0");
+
+        assertThat(program.errorReader().readAllAsString()).contains("GDD_LOG_PATH has no effect");
+        assertThat(program.waitFor()).isOne();
+    }
+
+    @Test
+    void anOlderProgramIsToldOfTheSettingsThatItsConfigurationOverrules() throws Exception {
+        var options = List.of(configuration(folder));
+        program = launch(options, "--log-path=logs", "--log-format=json", "--defaults=0.5.0");
+
+        assertThat(line("GDD_LOG_PATH")).contains("WARN", "has no effect");
+        assertThat(line("GDD_LOG_FORMAT")).contains("WARN", "has no effect");
+        assertThat(line("listening on ")).startsWith("INFO|");
     }
 
     @Test

@@ -7,7 +7,9 @@ import io.doudou.cli.project.Javac;
 import io.doudou.cli.project.Message;
 import io.doudou.cli.project.SourceText;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.upgrade.BuildDefaults;
 import io.doudou.generator.read.Cases;
+import io.doudou.release.StricterRule;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -51,8 +53,7 @@ final class Name implements Callable<Integer> {
 
     @Option(
             names = {"-o", "--omitempty"},
-            description =
-                    "Ignored (go-doudou's flag): use the compiler option -Adoudou.omitEmpty=true.")
+            description = "Refused: doudou svc http -o does that for all records.")
     private boolean omitEmpty;
 
     Name(CommandContext context) {
@@ -67,9 +68,7 @@ final class Name implements Callable<Integer> {
         var before = Files.readString(path);
         var after = named(path, before, names);
         if (omitEmpty) {
-            terminal.warning(
-                    "empty values are left out by the compiler option -Adoudou.omitEmpty=true, for"
-                            + " all records of a project");
+            refuseOmitEmpty();
         }
         if (after.equals(before)) {
             terminal.line(terminal.dim("  kept  " + file + " (has these names)"));
@@ -78,6 +77,17 @@ final class Name implements Callable<Integer> {
             terminal.line(terminal.green("  named ") + file);
         }
         return 0;
+    }
+
+    /** Projects of earlier releases may have the flag in their scripts. */
+    private void refuseOmitEmpty() {
+        var reason =
+                "empty values are left out by the compiler option -Adoudou.omitEmpty=true, for"
+                        + " all records of a project";
+        if (BuildDefaults.binds(StricterRule.OMITTED_NULLS, context.folder())) {
+            throw Failure.usageError(reason + ": leave out -o here, and run doudou svc http -o");
+        }
+        terminal.warning(reason);
     }
 
     private UnaryOperator<String> names() {

@@ -106,8 +106,9 @@ class ForgivingMigrationsTest {
         var reset = project.run("db reset").output();
         startsWith("id, coupon, gift", "");
         assertThat(project.run("db reset --to 999").output()).contains("has no copy 999");
-        assertThat(project.run(reset.substring(reset.indexOf("db reset --to")).strip()).status())
-                .isZero();
+        var restored = project.run(reset.substring(reset.indexOf("db reset --to")).strip());
+        assertThat(restored.status()).isZero();
+        assertThat(restored.output()).contains("Deleted the copies from before later migrations");
         startsWith("id, coupon, gift", "1, 3");
         assertThat(
                         FileTree.files(

@@ -33,21 +33,6 @@ class GoCommandLineTest {
     }
 
     @Test
-    void theFirstWalkThroughRuns() throws Exception {
-        var output = succeeding(project, "svc http --handler -c java -o --doc".split(" "));
-
-        assertThat(output)
-                .containsSubsequence("--handler", "--client", "--doc")
-                .contains("added -Adoudou.omitEmpty=true to pom.xml");
-        try (var service = WatchedProject.run(project)) {
-            assertThat(service.getKeepAlive("/item?id=1")).startsWith("200 {\"id\":1,");
-            assertThat(service.post("/page/items", "{\"pageNo\":1,\"size\":10}"))
-                    .contains("\"total\":3")
-                    .doesNotContain("hasNext");
-        }
-    }
-
-    @Test
     void theDocumentFollowsTheOptionsOfTheProject() throws IOException {
         succeeding(project, "svc", "http", "--case", "snake");
         succeeding(project, "svc", "http", "-r", "1");
@@ -98,6 +83,20 @@ class GoCommandLineTest {
         assertThat(type(project, "svc http --case kebab").status()).isEqualTo(2);
         assertThat(type(project, "svc http client -o").output()).contains("leave out --omit");
         assertThat(pom).hasContent(own);
+    }
+
+    @Test
+    void nameRefusesToOmitEmptyValuesOfOneFileUnlessTheProjectIsOlder() throws IOException {
+        var file = Files.writeString(project.resolve("Tea.java"), "record Tea(int leafCount) {}");
+
+        assertThat(type(project, "name -f Tea.java -s snake -o").output())
+                .contains("run doudou svc http -o");
+        assertThat(file).content().doesNotContain("leaf_count");
+
+        Files.writeString(
+                pom, Files.readString(pom).replaceFirst("(?<=<doudou.defaults>)[^<]+", "0.5.0"));
+        assertThat(type(project, "name -f Tea.java -s snake -o").status()).isZero();
+        assertThat(file).content().contains("leaf_count");
     }
 
     @Test

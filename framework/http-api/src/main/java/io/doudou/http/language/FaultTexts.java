@@ -22,26 +22,34 @@ public final class FaultTexts {
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$?\\{([^{}]+)}");
 
     private final MessageBundles bundles;
+    private final boolean areCodesKeys;
     private final String languages;
 
-    private FaultTexts(MessageBundles bundles, String languages) {
+    private FaultTexts(MessageBundles bundles, boolean areCodesKeys, String languages) {
         this.bundles = bundles;
+        this.areCodesKeys = areCodesKeys;
         this.languages = languages;
     }
 
-    /** The texts of the program that the current thread starts. */
-    public static FaultTexts ofProgram() {
+    /**
+     * The texts of the program that the current thread starts.
+     *
+     * @param translatesFaults false for defaults under which the bundle had only constraints' keys
+     */
+    public static FaultTexts ofProgram(boolean translatesFaults) {
         var loader =
                 Objects.requireNonNullElse(
                         Thread.currentThread().getContextClassLoader(),
                         FaultTexts.class.getClassLoader());
-        return new FaultTexts(
-                new MessageBundles(file -> loader.getResourceAsStream(file.substring(1))), "");
+        var bundles =
+                new MessageBundles(
+                        file -> loader.getResourceAsStream(file.substring(1)), translatesFaults);
+        return new FaultTexts(bundles, translatesFaults, "");
     }
 
     /** The texts for a request with these headers. */
     public FaultTexts forCaller(String acceptLanguage) {
-        return new FaultTexts(bundles, acceptLanguage);
+        return new FaultTexts(bundles, areCodesKeys, acceptLanguage);
     }
 
     /** The fault with all texts that the bundle has. */
@@ -52,7 +60,7 @@ public final class FaultTexts {
         }
         var detail =
                 first(
-                        files,
+                        areCodesKeys ? files : List.of(),
                         file ->
                                 text(file, fault.code())
                                         .flatMap(it -> filled(it, fault.attributes())));

@@ -9,6 +9,7 @@ import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,18 +32,22 @@ public final class MessageBundles {
     private static final int BUNDLES_MAX = 1000;
 
     private final Function<String, @Nullable InputStream> resources;
+    private final boolean endsAtEnglish;
     private final Map<String, Optional<Properties>> bundles = new ConcurrentHashMap<>();
 
     /**
      * @param resources opens a file of the service, or gives null
+     * @param endsAtEnglish whether languages after English are ignored, because all texts exist in
+     *     English
      */
-    public MessageBundles(Function<String, @Nullable InputStream> resources) {
+    public MessageBundles(
+            Function<String, @Nullable InputStream> resources, boolean endsAtEnglish) {
         this.resources = resources;
+        this.endsAtEnglish = endsAtEnglish;
     }
 
     /**
-     * The files for the caller's languages in their order, then that without a language. Languages
-     * after English do not count, because all texts exist in English.
+     * The files for the caller's languages in their order, then that without a language.
      *
      * @param accepted the header {@code Accept-Language}; empty if there is none
      */
@@ -56,7 +61,7 @@ public final class MessageBundles {
             if (!locale.getLanguage().isEmpty()) {
                 bundle("_" + locale.getLanguage()).ifPresent(found::add);
             }
-            if (locale.getLanguage().equals("en")) {
+            if (endsAtEnglish && locale.getLanguage().equals("en")) {
                 break;
             }
         }
@@ -98,6 +103,8 @@ public final class MessageBundles {
             }
             var texts = new Properties();
             texts.load(new StringReader(text(in.readAllBytes())));
+            // Tools for translators write an empty text for each key that is not done yet.
+            texts.values().removeIf(text -> text.toString().isBlank());
             return Optional.of(texts);
         } catch (IOException | IllegalArgumentException unreadable) {
             LOG.log(
@@ -109,7 +116,10 @@ public final class MessageBundles {
         }
     }
 
-    /** Older tools save properties as Latin-1, and Windows may add a byte order mark. */
+    /**
+     * Older tools save properties as Latin-1 or its superset, and Windows may add a byte order
+     * mark.
+     */
     private static String text(byte[] bytes) {
         if (bytes.length > 1 && (bytes[0] & 0xfe) == 0xfe && (bytes[1] & 0xfe) == 0xfe) {
             return new String(bytes, StandardCharsets.UTF_16);
@@ -119,7 +129,7 @@ public final class MessageBundles {
                     StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
             return text.startsWith("\uFEFF") ? text.substring(1) : text;
         } catch (CharacterCodingException other) {
-            return new String(bytes, StandardCharsets.ISO_8859_1);
+            return new String(bytes, Charset.forName("windows-1252"));
         }
     }
 }

@@ -46,8 +46,20 @@ final class Preflight {
         }
         var question = question(call.request(), route);
         question.headers().add(HeaderNames.EXPECT, OnceRoutes.EXPECTATION);
-        return OnceRoutes.PROMISED.equals(
-                ask(node, question, limit.withFailover(call)).headers().get(MeantRoute.HEADER));
+        try {
+            var response = ask(node, question, limit.withFailover(call));
+            return OnceRoutes.PROMISED.equals(response.headers().get(MeantRoute.HEADER));
+        } catch (Unreachable failure) {
+            if (isHungUpOn(failure)) {
+                return false;
+            }
+            throw failure;
+        }
+    }
+
+    /** A proxy may close the connection on a verb that it does not allow. */
+    private static boolean isHungUpOn(Unreachable failure) {
+        return failure.getCause() instanceof Unknown lost && lost.getCause() != null;
     }
 
     private static NodeResponse ask(NodeConnections node, Outgoing question, TimeLimit limit) {

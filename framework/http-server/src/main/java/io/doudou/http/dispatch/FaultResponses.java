@@ -57,18 +57,23 @@ public record FaultResponses(
 
     /** Creates an instance that writes problem documents. */
     public FaultResponses(int cancelledStatus) {
-        this(cancelledStatus, Admission.open(), new UpstreamRefusals(false, false));
+        this(
+                cancelledStatus,
+                Admission.open(),
+                new UpstreamRefusals(false, false),
+                FaultTexts.ofProgram(true));
     }
 
     /** Like {@link #FaultResponses(int)}, for a server with logins. */
-    public FaultResponses(int cancelledStatus, Admission admission, UpstreamRefusals upstream) {
+    public FaultResponses(
+            int cancelledStatus, Admission admission, UpstreamRefusals upstream, FaultTexts texts) {
         this(
                 cancelledStatus,
                 admission,
                 null,
                 INVALID,
                 upstream,
-                FaultTexts.ofProgram(),
+                texts,
                 new OutageLog(LOG, Ticker.system()));
     }
 

@@ -21,6 +21,7 @@ import io.doudou.http.filter.RequestIds;
 import io.doudou.http.filter.Scope;
 import io.doudou.http.filter.UploadFilter;
 import io.doudou.http.inbound.HttpLimits;
+import io.doudou.http.language.FaultTexts;
 import io.doudou.http.loop.HandlerThreads;
 import io.doudou.http.memory.MemoryBudget;
 import io.doudou.option.Settings;
@@ -73,7 +74,9 @@ public record ServerParts(
                                 around.admission(),
                                 new UpstreamRefusals(
                                         StricterRule.UPSTREAM_REFUSALS.binds(settings),
-                                        StricterRule.THIRD_PARTIES.binds(settings)))
+                                        StricterRule.THIRD_PARTIES.binds(settings)),
+                                FaultTexts.ofProgram(
+                                        StricterRule.TRANSLATED_FAULTS.binds(settings)))
                         .withErrorForm(around.errors().fallback());
         var threads = new HandlerThreads();
         var budget = budget(settings, ticker);

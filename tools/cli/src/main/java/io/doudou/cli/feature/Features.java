@@ -171,7 +171,7 @@ public final class Features {
                                             .in(RUNTIME))
                             .brings("io.doudou.telemetry", "io.opentelemetry")
                             .then(
-                                    "OpenTelemetry reads the environment, not .env. Export there:",
+                                    "Set these in .env or in the environment:",
                                     "OTEL_JAVA_GLOBAL_AUTOCONFIGURE_ENABLED=true"
                                             + " OTEL_SERVICE_NAME=NAME"
                                             + " OTEL_EXPORTER_OTLP_ENDPOINT=http://localhost:4317"),

@@ -86,13 +86,20 @@ record DatabaseCopies(OwnedDatabase database) {
         }
     }
 
-    /** Deletes the copies from before the migrations of a database that was given up for a copy. */
-    void forgetAfter(int number) throws IOException, SQLException {
+    /**
+     * Deletes the copies from before the migrations of a database that was given up for a copy.
+     *
+     * @return their numbers
+     */
+    List<Integer> forgetAfter(int number) throws IOException, SQLException {
+        var deleted = new ArrayList<Integer>();
         for (var copy : newestFirst()) {
             if (copy.kind() == Kind.BEFORE && copy.number() > number) {
                 delete(copy);
+                deleted.addFirst(copy.number());
             }
         }
+        return deleted;
     }
 
     /** The first copy of a series of edits has the rows, so the second makes room in its place. */

@@ -174,9 +174,10 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
             }
             int kept = copies().add(Kind.REPLACED, database.history());
             forgetAttempt();
+            var deleted = List.<Integer>of();
             if (copy.isPresent()) {
                 database.restore(copy.get());
-                copies().forgetAfter(copy.get());
+                deleted = copies().forgetAfter(copy.get());
             } else {
                 database.clear();
             }
@@ -184,6 +185,11 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
                     "The database of %s is %s; the next start applies the migrations."
                             .formatted(service, copy.map(it -> "copy " + it).orElse("empty")));
             nameCopy(kept);
+            if (!deleted.isEmpty()) {
+                terminal.line(
+                        terminal.dim(
+                                "  Deleted the copies from before later migrations: " + deleted));
+            }
             copies().prune();
         }
     }
