@@ -38,7 +38,9 @@ jobs:
         uses: actions/upload-artifact@v5
         with:
           name: test-output-${{ matrix.os }}
-          path: '**/target/test-*.log'
+          path: |
+            **/target/test-*.log
+            **/target/test-*-xml
 
   zip:
     runs-on: ubuntu-latest
@@ -119,4 +121,6 @@ jobs:
         uses: actions/upload-artifact@v5
         with:
           name: test-output-systems
-          path: '**/target/test-*.log'
+          path: |
+            **/target/test-*.log
+            **/target/test-*-xml

@@ -6,84 +6,69 @@ trap 'rm -rf "$folder"' EXIT
 touch "$folder"/{times,failed,causes}
 # All clones of a user share it, so a run of CI counts for a release.
 records=$HOME/.cache/doudou/passed
-# A committed copy of one tree's record, with which another machine continues.
+# A committed copy of the record, with which another machine continues.
 saved=dev/test.d/passed.tsv
+# A line for each failure that was no fault of the code: the failure as the record has it, a colon, and the cause.
+explained=dev/test.d/causes.txt
 skips_passed=false
 
-# Names the committed files without the changelog, which a release dates after its lanes. Fails if a change is not committed.
-tree() { [ -z "$(git status --porcelain)" ] && git ls-tree HEAD | grep -v 'CHANGELOG.md$' | git hash-object --stdin; }
-
-# Names the committed files that may change the result of any test. That leaves out those which the runner tracks for each class:
-# test classes that no other code names, and the fixtures of a module whose tests no other module uses.
-shared_files() {
-    local used
-    # Of all tests, only the text rules and the site read these pages, the soak and the files that keep this record.
-    local unread="CHANGELOG.md|CONTRIBUTING.md|docs/releasing.md|dev/cut-release|dev/soak|dev/test.d/(lanes.sh|times.tsv)|$saved"
-    tree >/dev/null || return
-    used=$({ git grep -l '<goal>test-jar' -- '*/pom.xml' || true; } | sed 's/pom.xml$/|/' | tr -d '\n')
-    { git grep -Iow '[A-Za-z0-9_]*Test' -- ':!*.md' ':!*.tsv' ':!dev/soak' || true; git ls-tree -r HEAD; } |
-        awk -F '[:\t]' -v "used=^(${used}examples/)" -v "unread=^($unread)\$" '
-            function class(path) { sub(/.*\//, "", path); sub(/\.java$/, "", path); return path }
-            !/\t/ { if (class($1) != $2) named[$2] = 1; next }
-            $2 ~ unread { next }
-            $2 !~ /\/src\/test\/java\// || $2 ~ /^examples\/|\/resources\// { print; next }
-            $2 ~ /Test\.java$/ { if (class($2) in named) print; next }
-            $2 ~ used' | git hash-object --stdin
+# Prints a folder of the record, for the JDK and the committed files without those of a pattern. Fails if a change is not committed.
+# A release dates the changelog after its lanes.
+record_without() {
+    [ -z "$(git status --porcelain)" ] && echo "$records/$(
+        { grep -s '^JAVA_VERSION=' "$(dev/jdk)/release" || true; git -c core.quotePath=false ls-tree -r HEAD; } |
+            grep -vE $'\t'"(CHANGELOG.md|$saved|$explained|$1)\$" | git hash-object --stdin
+    )"
 }
 
-# Names those, and the script and the tests that make up the soak.
-soak_files() {
-    local shared
-    shared=$(shared_files) || return
-    echo "$shared/soak-$(git ls-tree -r HEAD dev/soak framework/data/src/test verification/shop/src/test | git hash-object --stdin)"
-}
+of_tree() { record_without CHANGELOG.md; }
 
-# A record of this machine wins, because it may know of a later failure.
+of_code() { record_without 'docs/.*|[A-Z][^/]*\.md|.*/(README|RESULTS)\.md'; }
+
+# What this machine knows wins, because it may be a later failure.
 load_record() {
-    local shared file text
-    [ -f "$saved" ] && shared=$(shared_files) && [ ! -d "$records/$shared" ] || return 0
+    local file text
+    [ -f "$saved" ] || return 0
     while IFS=$'\t' read -r file text; do
-        [[ $file != "$shared"/* || $file == *..* ]] || { mkdir -p "$records/${file%/*}" && echo "$text" >"$records/$file"; }
+        [[ $file == *..* || -e $records/${file%.*}.failed ]] || { mkdir -p "$records/${file%/*}" && echo "$text" >"$records/$file"; }
     done <"$saved"
 }
 
-# Runs a command as a lane: its name, the command. A failed lane hides none of those after it.
+# Runs a command that later lanes need: its name, the command. A failure hides none of the lanes after it.
+step() {
+    local begin=$SECONDS output
+    output=$(mktemp "$folder/lane.XXXX")
+    printf '\n== %s\n' "$1"
+    result=passed
+    if ! "${@:2}" 2>&1 | tee "$output"; then
+        result=failed
+        echo "FAILED: $1" >>"$folder/failed"
+        note_causes "$output"
+    fi
+    printf '%s to %s  %s\n' "$(clock $begin)" "$(clock $SECONDS)" "$1" >>"$folder/times"
+}
+
+# The same for a lane that the record remembers. The first argument is of_code, or of_tree if the lane reads prose.
 lane() {
-    local name=$1 begin=$SECONDS output tested record
-    local files=${files:-tree}
-    tested=$($files) || tested=
-    record=$records/$tested/${name//[ \/]/-}
-    if $skips_passed && [ -n "$tested" ] && [ -f "$record" ]; then
-        echo "passed $(cat "$record")  $name" >>"$folder/times"
+    local record mark
+    record=$($1) || { step "${@:2}" && return; }
+    mark=$record/${2//[ \/]/-}
+    if $skips_passed && [ -f "$mark.passed" ]; then
+        echo "passed $(cat "$mark.passed")" >>"$folder/times"
         return
     fi
-    output=$(mktemp "$folder/lane.XXXX")
-    printf '\n== %s\n' "$name"
-    if ! "${@:2}" 2>&1 | tee "$output"; then
-        rm -f "$record"
-        echo "FAILED: $name" >>"$folder/failed"
-        note_causes "$output"
-    elif [ -n "$tested" ] && [ "$tested" = "$($files)" ]; then
-        mkdir -p "${record%/*}" && date '+%Y-%m-%d %H:%M' >"$record"
-    fi
-    printf '%s to %s  %s\n' "$(clock $begin)" "$(clock $SECONDS)" "$name" >>"$folder/times"
+    rm -f "$mark.passed"
+    step "${@:2}"
+    [ "$record" != "$($1)" ] || { mkdir -p "$record" && echo "$(date -u +%Y-%m-%dT%H:%M:%SZ) $2" >"$mark.$result"; }
 }
 
-# The same for a lane of dev/test, which also remembers each class.
+# The same for a lane of dev/test, whose runner remembers each JVM.
 test_lane() {
-    local shared tested
-    tested=$(tree) && shared=$records/$(shared_files)/classes || shared=
-    PASSED_CLASSES=$shared SKIPS_PASSED=$skips_passed lane "$@"
-    [ -z "$shared" ] || [ "$tested" = "$(tree)" ] || rm -rf "$shared"
+    local code tree
+    code=$(of_code) && tree=$(of_tree) || code='' tree=''
+    CODE_RECORD=$code TREE_RECORD=$tree SKIPS_PASSED=$skips_passed step "$@"
+    [ -z "$tree" ] || [ "$tree" = "$(of_tree)" ] || rm -f "$code"/*.passed "$tree"/*.passed
 }
-
-# The same for a lane that uses no test class.
-product_lane() { files=shared_files lane "$@"; }
-
-soak_lane() { files=soak_files lane "$@"; }
-
-# The same for a step that later lanes need, and that is never skipped.
-step() { skips_passed=false lane "$@"; }
 
 # Starts a lane or a step in the background. await_lanes prints its output.
 beside() { "$@" >"$(mktemp "$folder/beside.XXXX")" 2>&1 & }
@@ -100,8 +85,19 @@ note_causes() {
     { grep '^FAILED ' "$1" || grep -E '^\[ERROR\]|FAIL' "$1" || tail -n 5 "$1"; } | sed -n 1,8p | cut -c 1-300 >>"$folder/causes"
 }
 
+# A later pass proves nothing about a failure, so the failure stays until the files change or it has a cause.
+note_earlier_failures() {
+    local code tree mark
+    code=$(of_code) && tree=$(of_tree) || return 0
+    for mark in "$code"/*.failed "$tree"/*.failed; do
+        [ ! -f "$mark" ] || grep -qsF "$(cat "$mark"): " "$explained" ||
+            echo "FAILED with these files: $(cat "$mark"); fix it, or add that to $explained with a colon and its cause" >>"$folder/failed"
+    done
+}
+
 # Lists the lanes, and fails if one has.
 conclude() {
+    note_earlier_failures
     printf '\n== Lanes\n'
     cat "$folder/times"
     [ ! -s "$folder/failed" ] || { cat "$folder/failed" "$folder/causes" >&2 && false; }
@@ -142,11 +138,11 @@ lanes_of_ci() {
 
 other_checks() {
     if [ -d ../shared/released ]; then
-        product_lane 'earlier releases' ../shared/released/check.sh .
+        lane of_code 'earlier releases' ../shared/released/check.sh .
     else
         echo 'NOT RUN programs and data of earlier releases, which are in ../shared/released; dev/test thorough compared their names' >>"$folder/times"
     fi
-    in_turns "$(echo {1..11})" lane 'dev/site' dev/site
+    in_turns "$(echo {1..11})" lane of_tree 'dev/site' dev/site
 }
 
 # Runs a lane only in some of CI's twelve turns, and for a release: the turns, the call of the lane.
@@ -154,6 +150,6 @@ in_turns() {
     if $skips_passed || [[ " $1 " == *" $(($(git rev-list --count HEAD) % 12)) "* ]]; then
         "${@:2}"
     else
-        echo "NOT RUN in this turn: $3" >>"$folder/times"
+        echo "NOT RUN in this turn: $4" >>"$folder/times"
     fi
 }

@@ -2,6 +2,8 @@ package io.doudou.lanes;
 
 import static org.junit.platform.engine.discovery.DiscoverySelectors.selectClass;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import org.junit.platform.engine.support.descriptor.ClassSource;
 import org.junit.platform.launcher.Launcher;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
@@ -26,22 +28,22 @@ record BuiltModule(Path root, String name) {
     /** The classes that Surefire takes for tests, so that {@code mvn verify} runs the same. */
     private static final Pattern TEST_FILE = Pattern.compile("(Test.*|.*Tests?|.*TestCase)\\.java");
 
+    private static final Pattern PROSE = Pattern.compile("\\.md\"|[\"/]docs/|/docs\"");
+
     Path folder() {
         return root.resolve(name);
     }
 
-    Path sourceOf(String testClass) {
-        return folder().resolve("src/test/java/" + testClass.replace('.', '/') + ".java");
-    }
-
-    /** The sources beside the test classes, which any of these may use. */
-    List<Path> fixtures() throws IOException {
+    /** Whether one of its tests names a page, or the folder of the manual. */
+    boolean readsProse() throws IOException {
         try (var files = Files.walk(folder().resolve("src/test/java"))) {
-            return files.filter(Files::isRegularFile)
-                    .filter(it -> !it.toString().endsWith("Test.java"))
-                    .sorted()
-                    .toList();
+            for (var file : files.filter(Files::isRegularFile).toList()) {
+                if (PROSE.matcher(Files.readString(file, ISO_8859_1)).find()) {
+                    return true;
+                }
+            }
         }
+        return false;
     }
 
     List<Path> classPath() throws IOException {

@@ -1,6 +1,7 @@
 package io.doudou.lanes;
 
 import org.junit.platform.launcher.Launcher;
+import org.junit.platform.reporting.legacy.xml.LegacyXmlReportGeneratingListener;
 
 import java.io.File;
 import java.io.IOException;
@@ -52,7 +53,8 @@ record Job(BuiltModule module, Lane lane, int part, List<String> classes) {
             builder.command().add("-Djunit.jupiter.execution.parallel.enabled=false");
         }
         builder.command().addAll(List.of("-cp", classPath(), TestJvm.class.getName()));
-        builder.command().addAll(List.of(lane.toString(), results().toString()));
+        builder.command()
+                .addAll(List.of(lane.toString(), results().toString(), file("-xml").toString()));
         builder.command().addAll(classes);
         builder.directory(module.folder().toFile()).redirectErrorStream(true);
         var process = builder.redirectOutput(output().toFile()).start();
@@ -62,7 +64,9 @@ record Job(BuiltModule module, Lane lane, int part, List<String> classes) {
 
     private String classPath() throws IOException {
         var path = module.classPath();
-        path.addAll(List.of(locationOf(Launcher.class), locationOf(TestJvm.class)));
+        path.add(locationOf(Launcher.class));
+        path.add(locationOf(LegacyXmlReportGeneratingListener.class));
+        path.add(locationOf(TestJvm.class));
         return path.stream()
                 .map(Path::toString)
                 .distinct()

@@ -15,21 +15,21 @@ import java.util.stream.Stream;
  * Runs the tests that modules have in some lanes, and records the time of each class.
  *
  * @param turn empty to run all tests
- * @param passed empty to keep no record
+ * @param record empty to keep no record
  */
 record LaneRun(
         Path root,
         List<Lane> lanes,
         Optional<Integer> turn,
-        Optional<PassedClasses> passed,
+        Optional<JvmRecord> record,
         PrintStream out) {
 
     private static final int JOBS_PER_CORE_MAX = 3;
 
     /**
      * The arguments are lanes with commas between them, and then the folders of modules. The system
-     * property {@code turn} may have the number for {@link Turns}, and {@code passed} and {@code
-     * skipsPassed} the values of {@link PassedClasses}.
+     * property {@code turn} may have the number for {@link Turns}, and {@code codeRecord}, {@code
+     * treeRecord} and {@code skipsPassed} the values of {@link JvmRecord}.
      */
     public static void main(String[] arguments) throws IOException, InterruptedException {
         Runtime.getRuntime()
@@ -41,15 +41,17 @@ record LaneRun(
                                                 .forEach(ProcessHandle::destroy)));
         var lanes = Stream.of(arguments[0].split(",")).map(Lane::named).toList();
         var turn = Optional.ofNullable(Integer.getInteger("turn"));
-        var passed =
-                Optional.of(System.getProperty("passed", ""))
-                        .filter(it -> !it.isEmpty())
-                        .map(
-                                it ->
-                                        new PassedClasses(
-                                                Path.of(it), Boolean.getBoolean("skipsPassed")));
-        var run = new LaneRun(Path.of("").toAbsolutePath(), lanes, turn, passed, System.out);
+        var run = new LaneRun(Path.of("").toAbsolutePath(), lanes, turn, givenRecord(), System.out);
         System.exit(run.passes(Stream.of(arguments).skip(1).toList()) ? 0 : 1);
+    }
+
+    private static Optional<JvmRecord> givenRecord() {
+        var ofCode = System.getProperty("codeRecord", "");
+        var ofTree = System.getProperty("treeRecord", "");
+        boolean skips = Boolean.getBoolean("skipsPassed");
+        return ofCode.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new JvmRecord(Path.of(ofCode), Path.of(ofTree), skips));
     }
 
     boolean passes(List<String> modules) throws IOException, InterruptedException {
@@ -63,7 +65,7 @@ record LaneRun(
         var leftOut = new ArrayList<String>();
         var selected = turn.map(it -> new Turns(it, times).select(all, leftOut::add)).orElse(all);
         var places = modules.size() == 1 ? scheduler.least() : scheduler.most();
-        var jobs = times.arrange(withoutPassed(selected), places);
+        var jobs = withoutPassed(times.arrange(selected, places));
         var report = new Report(out, jobs.size());
         leftOut.forEach(name -> report.remark("NOT RUN in this turn: " + name));
         scheduler.run(jobs, (job, status) -> ended(job, status, report));
@@ -72,23 +74,24 @@ record LaneRun(
     }
 
     private List<Job> withoutPassed(List<Job> jobs) throws IOException {
-        var remaining = passed.isPresent() ? passed.get().begin(jobs) : jobs;
-        if (classes(remaining) < classes(jobs)) {
+        var remaining = new ArrayList<Job>();
+        for (var job : jobs) {
+            if (record.isEmpty() || record.get().mustRun(job)) {
+                remaining.add(job);
+            }
+        }
+        if (remaining.size() < jobs.size()) {
             out.printf(
-                    "%d of %d classes have passed before, with the same files%n",
-                    classes(jobs) - classes(remaining), classes(jobs));
+                    "%d of %d JVMs have passed before, with the same files%n",
+                    jobs.size() - remaining.size(), jobs.size());
         }
         return remaining;
     }
 
-    private static int classes(List<Job> jobs) {
-        return jobs.stream().mapToInt(job -> job.classes().size()).sum();
-    }
-
     private void ended(Job job, int status, Report report) throws IOException {
-        report.add(job, status);
-        if (passed.isPresent()) {
-            passed.get().add(job, status);
+        boolean hasPassed = report.add(job, status);
+        if (record.isPresent()) {
+            record.get().add(job, hasPassed);
         }
     }
 

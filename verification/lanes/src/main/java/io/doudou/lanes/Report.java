@@ -32,7 +32,8 @@ final class Report {
         this.jobs = jobs;
     }
 
-    void add(Job job, int status) throws IOException {
+    /** Returns whether the job has passed. */
+    boolean add(Job job, int status) throws IOException {
         int before = problems.size();
         int passedBefore = passed;
         var results = job.readResults();
@@ -53,6 +54,7 @@ final class Report {
                 problems.size() == before
                         ? passed - passedBefore + " passed"
                         : "FAILED, see " + job.module().root().relativize(job.output()));
+        return problems.size() == before;
     }
 
     private void add(Job job, ClassResult result) {

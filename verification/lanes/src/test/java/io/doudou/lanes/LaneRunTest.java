@@ -29,7 +29,7 @@ class LaneRunTest {
 
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
-    private Optional<PassedClasses> passed = Optional.empty();
+    private Optional<JvmRecord> record = Optional.empty();
 
     @TempDir private Path root;
 
@@ -71,6 +71,9 @@ class LaneRunTest {
         assertThat(root.resolve("target/times-default.tsv"))
                 .content()
                 .matches("default\ta\tSomeTest\t[\\d.]+\t[\\d.]+\t3\\s+");
+        assertThat(root.resolve("a/target/test-default-xml/TEST-junit-jupiter.xml"))
+                .content()
+                .contains("tests=\"3\"", "<testcase name=\"settings()\"");
     }
 
     @Test
@@ -120,35 +123,51 @@ class LaneRunTest {
     }
 
     @Test
-    void aReleaseContinuesWithTheClassesThatHaveFailedOrChanged() throws Exception {
-        passed = Optional.of(new PassedClasses(root.resolve("passed"), true));
-        module("same", "@Test void passes() {}");
-        module("changes", "@Test void passes() {}");
-        module("fails", "@Test void fails() { throw new Error(); }");
-        assertThat(passes(Lane.DEFAULT, "same", "changes", "fails")).isFalse();
+    void classesThatFailTogetherStayRedHoweverOftenTheyRun() throws Exception {
+        record = recordOf("prose", true);
+        module("good", "@Test void passes() {}");
+        for (var name : List.of("ATest", "BTest", "CTest")) {
+            testClass(
+                    "a",
+                    name,
+                    "@Test void t() { assert System.setProperty(\"p\", \"\") == null; }");
+        }
 
-        output.reset();
-        module("changes", "@RepeatedTest(2) void passes() {}");
-        assertThat(passes(Lane.DEFAULT, "same", "changes", "fails")).isFalse();
-        assertThat(output()).contains("1 of 3 classes have passed before", "2 passed, 1 failed");
-        assertThat(passes(Lane.DEFAULT, "same", "changes")).isTrue();
-
-        output.reset();
-        write("same/src/test/java/Fixture.java", "class Fixture {}");
-        assertThat(passes(Lane.DEFAULT, "same", "changes")).isTrue();
-        assertThat(output()).contains("[1/1] same: 1 passed");
+        for (int run = 0; run < 3; run++) {
+            output.reset();
+            assertThat(passes(Lane.DEFAULT, "a", "good")).isFalse();
+            assertThat(output()).contains("2 failed");
+        }
+        assertThat(output()).contains("1 of 2 JVMs have passed before");
     }
 
     @Test
-    void ciRunsAClassAgainAndAFailureWithdrawsItsPass() throws Exception {
-        passed = Optional.of(new PassedClasses(root.resolve("passed"), false));
+    void aChangeOfProseRepeatsOnlyTheModulesThatNameAPage() throws Exception {
+        module("reads", "@Test void t() { new java.io.File(\"../README" + ".md\"); }");
+        module("other", "@Test void t() {}");
+        record = recordOf("prose", true);
+        assertThat(passes(Lane.DEFAULT, "reads", "other")).isTrue();
+
+        output.reset();
+        record = recordOf("other prose", true);
+
+        assertThat(passes(Lane.DEFAULT, "reads", "other")).isTrue();
+        assertThat(output()).contains("[1/1] reads: 1 passed");
+    }
+
+    @Test
+    void aFailureWithdrawsAPassAndOutlivesTheNext() throws Exception {
+        record = recordOf("prose", false);
         module("a", "@Test void t() { assert !new java.io.File(\"broken\").exists(); }");
         assertThat(passes(Lane.DEFAULT, "a")).isTrue();
-        write("a/broken", "");
+        var broken = write("a/broken", "");
         assertThat(passes(Lane.DEFAULT, "a")).isFalse();
+        assertThat(root.resolve("code")).isDirectoryNotContaining("glob:**.passed");
 
-        passed = Optional.of(new PassedClasses(root.resolve("passed"), true));
-        assertThat(passes(Lane.DEFAULT, "a")).isFalse();
+        Files.delete(broken);
+
+        assertThat(passes(Lane.DEFAULT, "a")).isTrue();
+        assertThat(root.resolve("code")).isDirectoryContaining("glob:**.failed");
     }
 
     @Test
@@ -216,9 +235,13 @@ class LaneRunTest {
                         root,
                         List.of(lane),
                         Optional.empty(),
-                        passed,
+                        record,
                         new PrintStream(output, true, UTF_8))
                 .passes(List.of(modules));
+    }
+
+    private Optional<JvmRecord> recordOf(String prose, boolean skips) {
+        return Optional.of(new JvmRecord(root.resolve("code"), root.resolve(prose), skips));
     }
 
     private String output() {
@@ -226,13 +249,17 @@ class LaneRunTest {
     }
 
     private void module(String name, String members) throws IOException {
+        testClass(name, "SomeTest", members);
+    }
+
+    private void testClass(String name, String type, String members) throws IOException {
         var classPath = System.getProperty("java.class.path");
         write(name + "/pom.xml", "<project/>");
         write(name + "/target/test-classpath.txt", classPath);
         var source =
                 write(
-                        name + "/src/test/java/SomeTest.java",
-                        "import org.junit.jupiter.api.*; class SomeTest {" + members + "}");
+                        name + "/src/test/java/" + type + ".java",
+                        "import org.junit.jupiter.api.*; class " + type + " {" + members + "}");
         var classes = root.resolve(name + "/target/test-classes").toString();
         assertThat(
                         ToolProvider.getSystemJavaCompiler()

@@ -15,6 +15,8 @@ class CutReleaseTest {
 
     private static final String LONG = "test --built long";
 
+    private static final String SOAK = "soak --only database,once,transfers";
+
     @TempDir private Path home;
 
     private ScriptFolder folder;
@@ -57,23 +59,39 @@ class CutReleaseTest {
                         "check.sh .",
                         "site ")
                 .contains(LONG, "test --built timing", "soak --only nodes,redis,nats,consul")
-                .endsWith("soak --only database,once,transfers", "test text", "package --sign");
+                .endsWith(SOAK, "test text", "package --sign");
         assertThat(folder.output("tree/dev/version")).isEqualTo("7.1.0");
     }
 
     @Test
-    void aFailedLaneStopsTheReleaseAndOnlyItRunsAgain() throws Exception {
+    void aFailureStopsTheReleaseUntilItsCauseIsWrittenDown() throws Exception {
+        folder.write("fails", SOAK + "\n");
+        assertThat(run("dev/cut-release").output()).contains("Nothing was released");
+
+        folder.write("fails", "");
+        commit("docs/guide.md", "Prose is no fix.");
+        var again = run("dev/cut-release");
+        assertThat(again.code()).isOne();
+        assertThat(ran()).contains(SOAK).doesNotContain("check.sh .");
+        assertThat(folder.output("tree/dev/version")).contains("-alpha-");
+
+        var failure =
+                again.output().replaceFirst("(?s).*FAILED with these files: (.*?); fix.*", "$1");
+        commit("dev/test.d/causes.txt", failure + ": the disk was full\n");
+        assertThat(run("dev/cut-release").code()).isZero();
+        assertThat(ran()).doesNotContain(SOAK, "site ");
+        assertThat(home.resolve("tree/dev/test.d/causes.txt")).doesNotExist();
+    }
+
+    @Test
+    void aFailedLaneOfTestsStopsTheRelease() throws Exception {
         folder.write("fails", LONG + "\n");
+
         var failed = run("dev/cut-release");
 
         assertThat(failed.code()).isOne();
         assertThat(failed.output()).contains("FAILED: dev/test long", "Nothing was released");
-        assertThat(ran()).endsWith("soak --only database,once,transfers");
-        assertThat(folder.output("tree/dev/version")).contains("-alpha-");
-
-        folder.write("fails", "");
-        assertThat(run("dev/cut-release").code()).isZero();
-        assertThat(ran()).containsExactly("test build", "tools ", LONG, "test text", "package ");
+        assertThat(ran()).endsWith(SOAK);
     }
 
     @Test
@@ -98,31 +116,13 @@ class CutReleaseTest {
     }
 
     @Test
-    void aChangedTestClassRepeatsTheSoakOnlyIfOtherCodeNamesIt() throws Exception {
-        commitTest("SharedTest", "{}");
-        commitTest("OwnTest", "extends SharedTest {}");
+    void aChangeOfProseRepeatsOnlyTheLanesThatReadIt() throws Exception {
         run("dev/cut-release --check");
 
-        commitTest("OwnTest", "extends SharedTest { int changed; }");
-        run("dev/cut-release --check");
-        assertThat(ran()).contains(LONG).doesNotContain("soak --only database,once,transfers");
-
-        commitTest("SharedTest", "{ int changed; }");
-        run("dev/cut-release --check");
-        assertThat(ran()).contains(LONG, "soak --only database,once,transfers");
-    }
-
-    @Test
-    void aChangedFixtureOfTheSoakRepeatsItButNotTheCheckOfEarlierReleases() throws Exception {
+        commit("docs/guide.md", "A word.");
         run("dev/cut-release --check");
 
-        folder.write("tree/framework/data/src/test/java/Relay.java", "class Relay {}");
-        folder.output("cd tree && git add . && git commit -q -m fixture");
-        run("dev/cut-release --check");
-
-        assertThat(ran())
-                .contains(LONG, "soak --only database,once,transfers")
-                .doesNotContain("check.sh .");
+        assertThat(ran()).contains("site ").doesNotContain(SOAK, "check.sh .");
     }
 
     @Test
@@ -132,11 +132,11 @@ class CutReleaseTest {
 
         folder.output("rm -r .cache");
         run("dev/cut-release --check");
-        assertThat(ran()).contains("site ").doesNotContain("soak --only database,once,transfers");
+        assertThat(ran()).doesNotContain("site ", SOAK);
 
         folder.output("cd tree && touch New.java && git add . && git commit -q -m next");
         assertThat(run("dev/cut-release").code()).isZero();
-        assertThat(ran()).contains("soak --only database,once,transfers");
+        assertThat(ran()).contains(SOAK);
         assertThat(home.resolve("tree/dev/test.d/passed.tsv")).doesNotExist();
     }
 
@@ -172,9 +172,9 @@ class CutReleaseTest {
         assertThat(ran()).contains("site ");
     }
 
-    private void commitTest(String name, String rest) throws Exception {
-        folder.write("tree/a/src/test/java/" + name + ".java", "class " + name + " " + rest);
-        folder.output("cd tree && git add . && git commit -q -m test");
+    private void commit(String file, String text) throws Exception {
+        folder.write("tree/" + file, text);
+        folder.output("cd tree && git add . && git commit -q -m next");
     }
 
     private ScriptFolder.Result run(String command) throws Exception {
