@@ -20,6 +20,9 @@ record Protocols(Map<String, Protocol> all, List<String> enabled) {
     private static final String ALL = "all";
     private static final String HTTP = "http";
 
+    /** The start script of a packed folder sets it to the protocols of its project. */
+    private static final String PACKED = "DOUDOU_PACKED_PROTOCOLS";
+
     /**
      * The port accepts the protocols in {@code GDD_PROTOCOLS}, and the one that {@code
      * GDD_TRANSPORT} names.
@@ -29,7 +32,7 @@ record Protocols(Map<String, Protocol> all, List<String> enabled) {
     static Protocols of(List<ProtocolPlugin> plugins, Settings settings) {
         var all = new TreeMap<String, Protocol>();
         plugins.forEach(plugin -> all.put(plugin.name(), plugin.open(settings)));
-        var configured = settings.get(ApplicationOptions.PROTOCOLS).strip();
+        var configured = configured(settings).strip();
         if (configured.equals(ALL)) {
             return new Protocols(all, List.copyOf(all.keySet()));
         }
@@ -45,6 +48,12 @@ record Protocols(Map<String, Protocol> all, List<String> enabled) {
                 all.keySet().stream()
                         .filter(name -> names.contains(name) || name.equals(transport))
                         .toList());
+    }
+
+    private static String configured(Settings settings) {
+        return settings.text(PACKED)
+                .filter(it -> !it.isBlank() && !settings.has(ApplicationOptions.PROTOCOLS))
+                .orElseGet(() -> settings.get(ApplicationOptions.PROTOCOLS));
     }
 
     private static IllegalArgumentException unknown(String name, Stream<String> known) {

@@ -226,6 +226,10 @@ public enum StricterRule {
             "0.6.0",
             "no error, but other responses: a third party's refusal is a 502 for your caller, and a"
                     + " gateway sends a third party no cookies and no Authorization"),
+    CLOSED_BY_DEFAULT(
+            "0.6.0",
+            "at run time: gRPC reflection needs the authentication of the methods; a packed folder"
+                    + " accepts only the protocols of .env.example, unless a setting names others"),
     REPLICATED_EVENTS(
             "0.6.0",
             "no error, but a wait: an outbox keeps an event until a replica of Redis has it"),

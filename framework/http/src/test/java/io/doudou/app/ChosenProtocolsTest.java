@@ -45,6 +45,15 @@ class ChosenProtocolsTest {
     }
 
     @Test
+    void aPackedFolderHasTheProtocolsOfItsProjectUnlessASettingNamesOthers() throws Exception {
+        var mark = "DOUDOU_PACKED_PROTOCOLS";
+
+        assertThat(reachableProtocols(Map.of(mark, "http"))).isEqualTo("http");
+        assertThat(reachableProtocols(Map.of(mark, "http", "GDD_PROTOCOLS", "all")))
+                .isEqualTo("http grpc mucp");
+    }
+
+    @Test
     void anUnknownProtocolFailsTheStart() {
         var settings = Local.settings(Map.of("GDD_PROTOCOLS", "grcp"));
 

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.app.Local;
 import io.doudou.app.Procedures;
+import io.doudou.call.Caller;
 import io.doudou.codec.Cardinality;
 import io.doudou.codec.FieldKind;
 import io.doudou.codec.JsonCodec;
@@ -19,6 +20,7 @@ import io.doudou.http.Opened;
 import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.stream.Source;
+import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -30,6 +32,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 
 /** Tests gRPC's standard health and reflection services with Doudou's own client. */
 @Timeout(60)
@@ -66,6 +69,7 @@ class GrpcServicesTest {
                     .build();
 
     @AutoClose private final Opened opened = new Opened();
+    private volatile Optional<Caller> caller = Optional.empty();
 
     private ServiceClient clientOf(String service, Map<String, String> settings) {
         return clientOf(service, settings, GrpcGreeter.routes());
@@ -170,6 +174,45 @@ class GrpcServicesTest {
             assertThat(responses.get(4)).isEqualTo(responses.get(1));
             assertThat(responses.get(5)).endsWith("../greeter.proto");
             assertThat(responses.get(6)).endsWith("The request is empty.");
+        }
+    }
+
+    private ServiceClient clientOfLogin(String service, Map<String, String> settings) {
+        var server = opened.add(Local.application(settings));
+        server.authenticate(_ -> caller);
+        var address = server.serve(GrpcGreeter.routes()).start().address();
+        var key = service.toUpperCase(Locale.ROOT).replace('.', '_');
+        return opened.add(Local.application(Map.of(key, address.replaceFirst("http", "grpc"))))
+                .client(service);
+    }
+
+    @Test
+    void withAuthenticationOnlyKnownCallersGetReflection() {
+        var client = clientOfLogin("grpc.reflection.v1", Map.of());
+        var list = List.of(Map.of("list", ""));
+
+        assertThatThrownBy(() -> reflect(client, list))
+                .isInstanceOfSatisfying(
+                        Fault.class, fault -> assertThat(fault.status()).isEqualTo(401));
+        assertThat(clientOfLogin("grpc.health.v1", Map.of()).json(health("Check", ""), TEXTS))
+                .containsValue("SERVING");
+
+        caller = Optional.of(Caller.named("ada"));
+        assertThat(reflect(client, list).getFirst()).contains("greeter.Greeter");
+    }
+
+    @Test
+    void reflectionIsOpenWhereMethodsAreAndWarnsOfThatWithEarlierDefaults() {
+        try (var log = new LogLines("io.doudou.http.protocol.ReflectionAccess")) {
+            for (var settings :
+                    List.of(
+                            Map.of("GDD_LOGIN_DEFAULT", "anyone"),
+                            Map.of("GDD_DEFAULTS", "0.5.0"))) {
+                var client = clientOfLogin("grpc.reflection.v1", settings);
+                assertThat(reflect(client, List.of(Map.of("list", "")))).hasSize(1);
+                assertThat(reflect(client, List.of(Map.of("list", "")))).hasSize(1);
+            }
+            assertThat(log.with("without authentication")).hasSize(1);
         }
     }
 

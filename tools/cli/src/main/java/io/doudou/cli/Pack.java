@@ -1,7 +1,9 @@
 package io.doudou.cli;
 
+import io.doudou.cli.finding.FindingList;
 import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.pack.DebianPackage;
+import io.doudou.cli.pack.PackedProtocols;
 import io.doudou.cli.pack.PackedService;
 import io.doudou.cli.pack.StartScript;
 import io.doudou.cli.pack.StaticContent;
@@ -65,14 +67,18 @@ final class Pack implements Callable<Integer> {
         if (debian) {
             packing.addRuntime();
         }
-        ProjectContracts.buildRelease(context).forEach(this::pack);
+        var findings = new FindingList(context.terminal(), context.environment());
+        ProjectContracts.buildRelease(context).forEach(service -> pack(service, findings));
+        findings.print();
         return 0;
     }
 
-    private void pack(Service service) {
+    private void pack(Service service, FindingList findings) {
         var home = service.project().home();
         var packed = packing.pack(context, service, Manifests.serviceName(home), !withoutCache);
-        var script = new StartScript(packed);
+        var protocols = PackedProtocols.of(service);
+        findings.addFolder(service, packed.needsLogin(), protocols.isPresent());
+        var script = new StartScript(packed, protocols);
         show(home, script.write());
         script.writeForWindows();
         packing.runtimeWarning(System.getProperty("os.name", ""))

@@ -1,5 +1,6 @@
 package io.doudou.cli;
 
+import io.doudou.cli.finding.FindingList;
 import io.doudou.cli.kube.DeclaredOptions;
 import io.doudou.cli.kube.Environment;
 import io.doudou.cli.kube.Manifests;
@@ -123,6 +124,9 @@ final class Push implements Callable<Integer> {
                         .toList();
         var tag = tag();
         checked.forEach(each -> push(each, tag, platforms));
+        var findings = new FindingList(context.terminal(), context.environment());
+        services.forEach(findings::addPods);
+        findings.print();
         return 0;
     }
 

@@ -1,5 +1,6 @@
 package io.doudou.cli;
 
+import io.doudou.cli.finding.FindingList;
 import io.doudou.cli.project.SystemFolder;
 
 import picocli.CommandLine.Command;
@@ -42,6 +43,9 @@ final class Render implements Callable<Integer> {
             SystemBuild.print(context, services.get(i).project().home(), renderings.get(i).write());
             renderings.get(i).imageWarning().ifPresent(context.terminal()::warning);
         }
+        var findings = new FindingList(context.terminal(), context.environment());
+        services.forEach(findings::addPods);
+        findings.print();
         return 0;
     }
 }

@@ -43,6 +43,8 @@ public final class ServedRoutes implements Served {
     /** The path of the readiness check, if the program serves one. */
     private static final Target READY = Target.of("/go-doudou/health/ready");
 
+    private static final String REFLECTION = "ServerReflection.";
+
     private final Request.Protocol protocol;
     private final Dispatcher dispatcher;
     private final List<Routes> services;
@@ -189,7 +191,9 @@ public final class ServedRoutes implements Served {
                 Route.of(path.substring(1), "POST", path, request -> respond(handler, request))
                         .consuming(MediaType.ITEMS)
                         .producing(MediaType.ITEMS);
-        var endpoint = dispatcher.endpointFor(route);
+        var isGuarded = name.startsWith(REFLECTION) && dispatcher.hasLogin();
+        var endpoint =
+                dispatcher.endpointFor(isGuarded ? ReflectionAccess.guard(route, settings) : route);
         return new RouteProcedure(name, service, protocol, endpoint, () -> shapes, null);
     }
 

@@ -248,6 +248,7 @@ final class PodSettings {
         readFiles()
                 .filter(file -> isShipped(files, file))
                 .forEach(file -> names.addAll(SettingsFiles.variables(file).keySet()));
+        names.remove(ShippedSettings.ACCEPT);
         return names;
     }
 
@@ -293,6 +294,7 @@ final class PodSettings {
             var lost = new TreeSet<>(SettingsFiles.variables(file).keySet());
             lost.removeAll(names());
             lost.removeAll(MACHINE_SETTINGS);
+            lost.remove(ShippedSettings.ACCEPT);
             if (!lost.isEmpty()) {
                 warnings.add(
                         "%s sets %s, but is shipped only within a repository that has doudou.defaults 0.3.0; copy the values to the service's folder"

@@ -8,15 +8,30 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The files that start a packed service on a machine: scripts, and a unit of systemd. */
 public final class StartScript {
 
     private final PackedService service;
+    private final Map<String, String> marks = new TreeMap<>();
 
     public StartScript(PackedService service) {
+        this(service, Optional.empty());
+    }
+
+    /**
+     * @param protocols the result of {@link PackedProtocols#of}
+     */
+    public StartScript(PackedService service, Optional<String> protocols) {
         this.service = service;
+        if (service.needsLogin()) {
+            marks.put(PackedService.LOGIN_MARK, "true");
+        }
+        protocols.ifPresent(it -> marks.put(PackedProtocols.MARK, it));
     }
 
     /** Writes {@code bin/NAME}, which works from any folder, and returns its path. */
@@ -27,7 +42,7 @@ public final class StartScript {
         int classPath = words.indexOf("-cp");
         var flags = quoted(words.subList(1, classPath));
         var program = quoted(words.subList(classPath, words.size()));
-        var mark = service.needsLogin() ? "export " + PackedService.LOGIN_MARK + "=true\n" : "";
+        var mark = marks("export");
         var text =
                 """
                 #!/bin/sh
@@ -53,7 +68,7 @@ public final class StartScript {
                         ? "set \"java=%here%\\runtime\\bin\\java\""
                         : "set \"java=java\"\n"
                                 + "if defined JAVA_HOME set \"java=%JAVA_HOME%\\bin\\java\"";
-        var mark = service.needsLogin() ? "set " + PackedService.LOGIN_MARK + "=true\n" : "";
+        var mark = marks("set");
         var classPath = "%here%/" + PackedService.LIBRARIES + ";%here%/app/" + service.jar();
         var text =
                 """
@@ -73,6 +88,12 @@ public final class StartScript {
                                 classPath.replace('/', '\\'),
                                 service.mainClass());
         return write("bin/" + service.name() + ".cmd", text.replace("\n", "\r\n"), "rw-r--r--");
+    }
+
+    private String marks(String command) {
+        return marks.entrySet().stream()
+                .map(it -> command + " " + it.getKey() + "=" + it.getValue() + "\n")
+                .collect(Collectors.joining());
     }
 
     /**
