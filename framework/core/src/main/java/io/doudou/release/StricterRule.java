@@ -238,6 +238,10 @@ public enum StricterRule {
             "0.6.0",
             "at startup: an empty live setting, and GDD_LOG_PATH beside a configured logging"
                     + " library; OTEL_ settings of .env files reach OpenTelemetry"),
+    CLOSED_BY_DEFAULT(
+            "0.6.0",
+            "at run time: gRPC reflection needs the authentication of the methods; a packed folder"
+                    + " accepts only the protocols of .env.example, unless a setting names others"),
     REPLICATED_EVENTS(
             "0.6.0",
             "no error, but a wait: an outbox keeps an event until a replica of Redis has it"),
