@@ -106,6 +106,13 @@ final class ScheduledJobs implements Feature {
         }
     }
 
+    @Override
+    public void report(ServerPlan plan) {
+        if (jobs != null && !registration.isShared(plan)) {
+            jobs.warnOfLocalRegistry();
+        }
+    }
+
     /** The time of the last runs counts from here, however long the registry takes to respond. */
     @Override
     public void retire(ServerPlan plan) {

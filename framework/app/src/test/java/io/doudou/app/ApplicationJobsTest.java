@@ -3,11 +3,15 @@ package io.doudou.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.health.Resource;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Routes;
 import io.doudou.job.Job;
 import io.doudou.job.Schedule;
+import io.doudou.job.lease.Lease;
+import io.doudou.job.lease.LeaseStore;
 import io.doudou.option.Settings;
+import io.doudou.testkit.LogLines;
 import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.AutoClose;
@@ -20,6 +24,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Jobs of applications whose clock the test moves. */
 @SuppressWarnings("deprecation") // Backbone
@@ -100,6 +105,29 @@ class ApplicationJobsTest {
     }
 
     @Test
+    void aSingleNodeJobWithoutLeaseOrSharedRegistryCausesAWarning() {
+        try (var log = new LogLines("io.doudou.jobs.Jobs");
+                var alone = withoutRegistry().job(job("alone", HOURLY).onOneNode());
+                var leased = withoutRegistry().job(job("leased", HOURLY).onOneNode());
+                var shared = application().job(job("shared", HOURLY).onOneNode())) {
+            leased.use(new OneLease());
+            alone.job(job("everywhere", HOURLY)).start();
+            leased.start();
+            shared.start();
+            assertThat(log.with("each process will run it"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("WARNING the job alone ");
+        }
+    }
+
+    private static Application withoutRegistry() {
+        return Application.with(
+                        SETTINGS.with(HttpOptions.HOST, "127.0.0.1").with(HttpOptions.PORT, 0))
+                .serve(Routes.of("jobsvc", ApplicationJobsTest.class));
+    }
+
+    @Test
     void theDocumentedExampleWorks() {
         try (var app = application()) {
             app.job(Job.of("cleaning", Schedule.every(Duration.ofMinutes(10)), this::clean));
@@ -129,5 +157,24 @@ class ApplicationJobsTest {
 
     private String next() throws InterruptedException {
         return done.poll(10, TimeUnit.SECONDS);
+    }
+
+    /** The lease of a single job. */
+    private final class OneLease implements LeaseStore, Resource {
+
+        private final AtomicReference<Lease> lease = new AtomicReference<>(Lease.NEW);
+
+        @Override
+        public Reading read(String name) {
+            return new Reading(lease.get(), clock.now());
+        }
+
+        @Override
+        public boolean replace(String name, Lease expected, Lease next) {
+            return lease.compareAndSet(expected, next);
+        }
+
+        @Override
+        public void close() {}
     }
 }

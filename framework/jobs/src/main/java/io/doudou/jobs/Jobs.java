@@ -9,6 +9,8 @@ import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
 
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,8 @@ import java.util.random.RandomGenerator;
 
 /** The jobs of an application, from its start to its stop. Thread-safe once started. */
 public final class Jobs {
+
+    private static final Logger LOG = System.getLogger(Jobs.class.getName());
 
     private final Ticker ticker;
     private final RandomGenerator random;
@@ -77,6 +81,21 @@ public final class Jobs {
                         "the job \""
                                 + job.name()
                                 + "\" is for one node of a service, and this program serves none");
+            }
+        }
+    }
+
+    /** Warns of the single-node jobs that each process will run if the registry is not shared. */
+    public void warnOfLocalRegistry() {
+        for (var job : added) {
+            if (job.isOnOneNode() && leases.isEmpty()) {
+                LOG.log(
+                        Level.WARNING,
+                        "the job "
+                                + job.name()
+                                + " is for one node, but each process will run it, because they"
+                                + " share no registry: set GDD_REGISTRY, or add"
+                                + " app.use(JobLeases.in(database))");
             }
         }
     }
