@@ -11,6 +11,5 @@ public interface EarlierEvents {
     void placed(OrderEvents.Placed event);
 
     @Topic("orders.cancelled")
-    @Key("orderId")
     void cancelled(OrderEvents.Cancelled event);
 }

@@ -97,6 +97,14 @@ final class MemorySubscription implements Subscription {
             awaitDrained();
         }
         dispatcher.close();
+        long dead = messageQueue.deadLetters().count();
+        if (isLast && dead > 0) {
+            LOG.log(
+                    Level.WARNING,
+                    "{0}: closed, and {1} dead letters are lost; an outbox would keep them",
+                    topic,
+                    Long.toString(dead));
+        }
     }
 
     private void work() throws InterruptedException {

@@ -271,10 +271,12 @@ public final class Message {
      * other headers are kept. Brokers call it when they publish.
      */
     public Message sentIn(CallScope scope) {
+        var isNew = EventId.isDue(this, source.isStored());
         if (!Work.isInTransaction()) {
             Cancellation.noteWrite();
+        } else if (isNew) {
+            Work.beforeEvent();
         }
-        var isNew = EventId.isDue(this, source.isStored());
         // A stored message keeps its tenant, or its lack of one, in whichever work it is passed on.
         var attribution = source.isStored() ? Map.<String, String>of() : Attribution.headers(scope);
         if (!isNew

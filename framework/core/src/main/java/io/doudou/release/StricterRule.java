@@ -229,6 +229,10 @@ public enum StricterRule {
     REPLICATED_EVENTS(
             "0.6.0",
             "no error, but a wait: an outbox keeps an event until a replica of Redis has it"),
+    CONSISTENT_EVENTS(
+            "0.6.0",
+            "one @Key in two topics of an interface; at run time: an event that is published during"
+                    + " a transaction, but not through its outbox"),
     HANDLERS_RUN_TO_END(
             "0.6.0",
             "no error, but longer work: a caller that leaves no longer interrupts a method that may"
@@ -245,8 +249,8 @@ public enum StricterRule {
     RULES_IN_STATEMENTS(
             "0.6.0",
             "at run time: an update or delete without a filter, a bound value against a constraint,"
-                + " and a calculation with a converted number; a jOOQ update sets the version and"
-                + " the audit columns"),
+                + " also inside JSON, a calculation with a converted number, and a write through a"
+                + " DSLContext of your own; a jOOQ write sets the version and the audit columns"),
     RENDERED_DEPLOYMENT(
             "0.6.0",
             "svc push writes the Kubernetes files of each environment into the folder deploy, from"

@@ -12,4 +12,7 @@ public interface ConfinedPart {
     default boolean isOpenTransaction() {
         return false;
     }
+
+    /** Tells an open transaction of an event that its rollback would not take back; may throw. */
+    default void beforeEvent() {}
 }

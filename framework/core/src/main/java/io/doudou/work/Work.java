@@ -4,6 +4,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.lang.ScopedValue.CallableOp;
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -57,6 +58,17 @@ public final class Work {
     public static boolean isInTransaction() {
         return Arrays.stream(current().parts).anyMatch(Work::isOpenTransaction)
                 || Arrays.stream(ENTERED.get().parts).anyMatch(Work::isOpenTransaction);
+    }
+
+    /** Tells the transactions of the current thread that it publishes an event. */
+    public static void beforeEvent() {
+        for (var parts : List.of(current().parts, ENTERED.get().parts)) {
+            for (var part : parts) {
+                if (part instanceof ConfinedPart confined && confined.isOpenTransaction()) {
+                    confined.beforeEvent();
+                }
+            }
+        }
     }
 
     private static boolean isOpenTransaction(@Nullable Object part) {

@@ -30,6 +30,9 @@ final class CallSites {
     private static boolean isLibrary(String name) {
         return Stream.of(
                         "io.doudou.data.",
+                        "io.doudou.app.",
+                        "io.doudou.broker.",
+                        "io.doudou.work.",
                         "org.jooq.",
                         "org.springframework.",
                         "org.hibernate.",

@@ -153,12 +153,23 @@ public final class Column<T> {
      * @param rule worded to follow the column name: {@code must be more than 0}
      */
     public Column<T> must(Predicate<T> holds, String rule) {
-        Consumer<T> check =
+        return checking(
                 value -> {
                     if (!holds.test(value)) {
                         throw new ValueRefused(name, rule);
                     }
-                };
+                });
+    }
+
+    /** Returns a copy that refuses to write JSON whose records break their constraints. */
+    public Column<T> validated() {
+        if (!(type instanceof JsonType<T> json)) {
+            throw new IllegalStateException(name + " holds no JSON");
+        }
+        return checking(value -> json.validate(name, value));
+    }
+
+    private Column<T> checking(Consumer<T> check) {
         return new Column<>(
                 name,
                 type,

@@ -3,10 +3,13 @@ package io.doudou.data;
 import io.doudou.api.Api;
 
 import org.jooq.Condition;
+import org.jooq.Field;
+import org.jooq.Param;
 import org.jooq.impl.DSL;
 import org.jooq.impl.QOM;
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -47,11 +50,42 @@ public final class Conditions {
         return switch (where) {
             case null -> true;
             case QOM.And both -> isAbsent(both.$arg2()) && isAbsent(both.$arg1());
+            case QOM.Or either -> isAbsent(either.$arg2()) || isAbsent(either.$arg1());
+            case QOM.NotInList<?> none -> none.$arg2().isEmpty();
+            case QOM.Not not -> not.$arg1() instanceof QOM.InList<?> in && in.$arg2().isEmpty();
+            case QOM.Contains<?> search -> isEmpty(search.$arg2());
+            case QOM.ContainsIgnoreCase<?> search -> isEmpty(search.$arg2());
+            case QOM.StartsWith<?> search -> isEmpty(search.$arg2());
+            case QOM.StartsWithIgnoreCase<?> search -> isEmpty(search.$arg2());
+            case QOM.EndsWith<?> search -> isEmpty(search.$arg2());
+            case QOM.EndsWithIgnoreCase<?> search -> isEmpty(search.$arg2());
+            case QOM.Like search -> isWildcard(search.$arg2());
+            case QOM.LikeIgnoreCase search -> isWildcard(search.$arg2());
             default ->
                     where instanceof org.jooq.True
                             || DSL.noCondition().getClass().isInstance(where)
-                            || isEmptyExample(where);
+                            || isEmptyExample(where)
+                            || excludesNoRows(where);
         };
+    }
+
+    /** Each text contains the empty one, and so does each list. */
+    private static boolean isEmpty(Field<?> searched) {
+        return searched instanceof Param<?> given
+                && ("".equals(given.getValue())
+                        || (given.getValue() instanceof Collection<?> all && all.isEmpty()));
+    }
+
+    private static boolean isWildcard(Field<?> pattern) {
+        return pattern instanceof Param<?> given
+                && given.getValue() instanceof String text
+                && text.matches("%+");
+    }
+
+    /** jOOQ's model does not show the {@code notIn} of several columns. */
+    private static boolean excludesNoRows(Condition where) {
+        return where.getClass().getSimpleName().equals("RowInCondition")
+                && where.toString().equals(DSL.trueCondition().toString());
     }
 
     /** jOOQ's model does not show the conditions that it makes of a map or a record. */

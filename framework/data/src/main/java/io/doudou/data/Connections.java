@@ -54,6 +54,7 @@ final class Connections implements AutoCloseable {
 
     private volatile @Nullable DatabaseSpans spans;
     private final TenantTables tenants;
+    private final ForeignJooq foreignJooq;
 
     /** The thread whose statements are neither logged nor traced. */
     private volatile @Nullable Thread unobserved;
@@ -69,6 +70,7 @@ final class Connections implements AutoCloseable {
         this.address = address;
         this.dialect = Dialect.ofUrl(address.url());
         this.tenants = new TenantTables(dialect, settings);
+        this.foreignJooq = new ForeignJooq(callSiteWarnings, settings);
         this.serialTurns = new SerialTurns(dialect, timeout);
         this.commitTurns = new CommitTurns(address.url());
         this.driver = new DriverSource(address, current, taken);
@@ -158,6 +160,10 @@ final class Connections implements AutoCloseable {
             discard(borrowed);
             throw failed(failure);
         }
+    }
+
+    ForeignJooq foreignJooq() {
+        return foreignJooq;
     }
 
     TenantTables tenants() {

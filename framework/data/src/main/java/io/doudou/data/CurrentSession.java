@@ -20,11 +20,13 @@ final class CurrentSession {
 
     private final Libraries libraries;
     private final boolean isStrict;
+    private final EarlyEvents events;
 
     /**
      * @param isStrict whether a transaction also binds threads that earlier releases left out of it
      */
-    CurrentSession(Libraries libraries, boolean isStrict) {
+    CurrentSession(Libraries libraries, boolean isStrict, EarlyEvents events) {
+        this.events = events;
         this.libraries = libraries;
         this.isStrict = isStrict;
     }
@@ -117,6 +119,11 @@ final class CurrentSession {
         public boolean isOpenTransaction() {
             return session.isOpen();
         }
+
+        @Override
+        public void beforeEvent() {
+            events.check(session);
+        }
     }
 
     /** Asked only on the thread that has entered it. */
@@ -132,6 +139,14 @@ final class CurrentSession {
         @Override
         public @Nullable ConfinedPart handOver(Handover way) {
             return forOtherThread(entered(), way);
+        }
+
+        @Override
+        public void beforeEvent() {
+            var open = entered();
+            if (open != null) {
+                events.check(open);
+            }
         }
 
         @Override

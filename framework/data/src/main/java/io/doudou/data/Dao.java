@@ -87,6 +87,7 @@ public abstract class Dao<R, K> {
             statements.connections().tenants().addDaoWithoutTenants(getClass());
         }
         statements.connections().tenants().requireDeclarations();
+        statements.connections().foreignJooq().add(table, List.of(columns));
         database.tables().add(table, List.of(columns));
         if (!(this instanceof NodeDao)) {
             statements.samples().putIfAbsent(table, this::queryNothing);
@@ -126,6 +127,7 @@ public abstract class Dao<R, K> {
      * constraint. Of several concurrent calls, one inserts.
      *
      * @return the stored record; empty if such a row exists, which stays unchanged
+     * @throws ConstraintViolated if the row with this key belongs to another tenant
      */
     public final Optional<R> insertIfAbsent(R row) {
         requireUnowned();

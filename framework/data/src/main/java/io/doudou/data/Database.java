@@ -348,7 +348,8 @@ public final class Database implements Resource {
      * tables and row security still see only the current tenant.
      *
      * <p>The work may also write to the children of a record with a {@code @Version} through jOOQ,
-     * and must then raise that version itself.
+     * and must then raise that version itself. It may write through a jOOQ context of its own, and
+     * publish to a broker during a transaction.
      */
     public <T extends @Nullable Object, X extends Throwable> T unchecked(Work<T, X> work) throws X {
         return connections.tenants().<T, X>unchecked(work::call);

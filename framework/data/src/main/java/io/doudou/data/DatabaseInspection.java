@@ -24,10 +24,12 @@ record DatabaseInspection(Statements statements, TablesOfDaos tables, Supplier<D
     @Override
     public void checkStart() throws InterruptedException {
         var connections = statements.connections();
-        if (connections.tenants().isEmpty() || !SampleQueries.awaitConnection(connections)) {
+        if (!connections.tenants().mayExist() || !SampleQueries.awaitConnection(connections)) {
             return;
         }
         try {
+            // A job has neither a tenant nor a request, and may reach a table through a view.
+            connections.tenants().discover(statements::direct);
             connections.tenants().requireRowSecurity(statements::direct);
             var columns = new HashSet<String>();
             for (var table : statements.tablesWithTenants().values()) {

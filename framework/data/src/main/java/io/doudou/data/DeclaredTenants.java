@@ -58,9 +58,12 @@ final class DeclaredTenants {
     boolean isDue(Set<String> names) {
         return !isDone()
                 && (unseen().stream().anyMatch(it -> names.contains(it.bareName()))
-                        || (!hasLooked
-                                && (Tenant.find().isPresent()
-                                        || !CallScope.current().requestId().isEmpty())));
+                        || (!hasLooked && isServing()));
+    }
+
+    /** Before that, the program may still create its tables. */
+    private static boolean isServing() {
+        return Tenant.find().isPresent() || !CallScope.current().requestId().isEmpty();
     }
 
     /** Asks the catalog. A table that is missing may still be created. */
@@ -74,7 +77,9 @@ final class DeclaredTenants {
                 unseen().remove(each);
             }
         }
-        hasLooked = true;
+        if (isServing()) {
+            hasLooked = true;
+        }
     }
 
     private List<String> columns(Connection connection, Declared of) throws SQLException {

@@ -192,7 +192,7 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
         var session = session();
         return session == null && !isGuarded
                 ? transactions.connect()
-                : LentConnection.of(transactions, session).proxy();
+                : LentConnection.of(transactions, session).toOwnJooq().proxy();
     }
 
     @Override

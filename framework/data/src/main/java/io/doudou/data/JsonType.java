@@ -81,6 +81,18 @@ sealed class JsonType<T> extends ColumnType<T> permits ArrayType {
         return value;
     }
 
+    /** Throws if a record within the value breaks a constraint. */
+    void validate(String column, T value) {
+        var json = JsonWriter.write(codec, value);
+        var problems = new Problems();
+        var _ = JsonReader.read(json, DOCUMENT, codec, problems);
+        if (problems.count() > 0) {
+            var first = problems.list().getFirst();
+            throw new ValueRefused(
+                    column, "breaks a constraint: %s %s".formatted(first.name(), first.detail()));
+        }
+    }
+
     /** Whether updates of this column are merged with the stored document. */
     static boolean isMerged(Column<?> column) {
         return column.type() instanceof JsonType

@@ -59,6 +59,7 @@ final class LentConnection implements InvocationHandler {
     private boolean closed;
     private boolean isNestedReadOnly;
     private boolean isRenderedByJooq;
+    private boolean isOfOwnJooq;
 
     LentConnection(Transactions transactions, Connection target, JdbcTransactions control) {
         this.transactions = transactions;
@@ -284,6 +285,12 @@ final class LentConnection implements InvocationHandler {
         return connections.dialect();
     }
 
+    /** Notes that {@link Database#jooq} is the borrower. */
+    LentConnection toOwnJooq() {
+        isOfOwnJooq = true;
+        return this;
+    }
+
     void noteRenderedByJooq() {
         isRenderedByJooq = true;
     }
@@ -297,6 +304,9 @@ final class LentConnection implements InvocationHandler {
         var session = session();
         if (!sql.regionMatches(true, 0, "select", 0, "select".length())
                 && ForeignTransaction.mayWrite(sql, dialect())) {
+            if (!isOfOwnJooq && !connections.tenants().isUnchecked()) {
+                connections.foreignJooq().check(sql);
+            }
             Transactions.noteWrite(session);
         }
         if (session == null) {

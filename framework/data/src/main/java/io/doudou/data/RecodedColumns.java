@@ -25,8 +25,15 @@ import java.util.stream.Stream;
 /**
  * Reports the expressions that mix up a converted column's two forms. A {@code BigDecimal} that is
  * stored in cents fits wherever jOOQ takes a number, but the database calculates with the cents.
+ *
+ * <p>Those that no program can mean are refused with all defaults.
  */
 record RecodedColumns(Consumer<String> report) implements VisitListener {
+
+    private static final String CALCULATION =
+            "the database would calculate with the stored form of a number that has a converter:"
+                + " ask for that form, as in sum(COLUMN.coerce(Long.class)).coerce(COLUMN), or use"
+                + " a @ValueType without one";
 
     @Override
     public void visitStart(VisitContext visit) {
@@ -45,6 +52,9 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
             case QOM.Insert<?> insert -> Assignment.of(insert).forEach(this::check);
             case Select<?> query -> {
                 query.$orderBy().forEach(order -> checkSorted(order.$field()));
+                if (Stream.of(visit.queryParts()).allMatch(it -> it instanceof Select)) {
+                    query.$select().forEach(this::checkSelected);
+                }
                 firstOfUnion(visit.queryParts()).ifPresent(first -> combine(first, query));
             }
             case SortField<?> order when !(order instanceof Field) -> checkSorted(order.$field());
@@ -65,7 +75,8 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
                 checkOrder(range.$arg1());
             }
             case QOM.Coerce<?> coerced when dropsConverter(coerced) ->
-                    report.accept(
+                    report(
+                            WrappedBinding.isRescaled(coerced.$field()),
                             "asking a derived table for %s by name and class skips its converter: pass the column, as in table.field(COLUMN)"
                                     .formatted(coerced.$field().getName()));
             case Field<?> field when field.getDataType().isMultiset() -> checkNested(field);
@@ -74,7 +85,21 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
                     report.accept(
                             "the database would calculate with the stored form of a time that has a"
                                     + " converter: calculate in Java");
+            case Field<?> field when calculates(field) && WrappedBinding.isRecodedObject(field) ->
+                    report.accept(
+                            "the database would calculate with the stored form of a %s: ask for that form, as in COLUMN.coerce(Long.class).plus(1).coerce(COLUMN)"
+                                    .formatted(field.getType().getSimpleName()));
             default -> {}
+        }
+    }
+
+    private void checkSelected(Object part) {
+        if (part instanceof Field<?> field
+                && StoredAmounts.staysCoerced(field)
+                && !(field instanceof QOM.Coerce<?> coerced && dropsConverter(coerced))) {
+            report.accept(
+                    "%s would be a decimal with the stored form of a converter, such as cents: end it with coerce(COLUMN), or with coerce(Long.class) for that form"
+                            .formatted(field.getName()));
         }
     }
 
@@ -136,7 +161,8 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
     private void check(Assignment assignment) {
         var value = assignment.value();
         if (value != null && !isNull(value) && !haveOneForm(assignment.target(), value)) {
-            report.accept(
+            report(
+                    StoredAmounts.differInUnit(assignment.target(), value),
                     "the column %1$s would get a value that its converter, or that of the value's column, does not see: give each value the column's type, as in val(value, COLUMN)"
                             .formatted(assignment.target().getName()));
         }
@@ -144,7 +170,7 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
 
     private void compare(Field<?> one, Field<?> other) {
         if (isNumber(one) && isNumber(other) && !haveOneForm(one, other) && !isNull(other)) {
-            reportCalculation();
+            report(StoredAmounts.differInUnit(one, other), CALCULATION);
         }
     }
 
@@ -164,7 +190,7 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
     private void checkOrder(Field<?> field) {
         if (WrappedBinding.losesOrder(field)) {
             report.accept(
-                    "the converter of %s changes the order of its values: sort and compare them in Java, or ask for the stored form with coerce"
+                    "the converter of %s changes the order of its values, or may: sort and compare them in Java, or ask for the stored form with coerce"
                             .formatted(field.getName()));
         }
     }
@@ -192,7 +218,8 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
     private void combine(List<? extends Field<?>> first, List<Field<?>> other) {
         for (int i = 0; first.size() == other.size() && i < first.size(); i++) {
             if (!haveOneForm(first.get(i), other.get(i)) && !isNull(other.get(i))) {
-                report.accept(
+                report(
+                        StoredAmounts.differInUnit(first.get(i), other.get(i)),
                         "%s and %s are stored in different forms, because of a converter: give both one form with coerce"
                                 .formatted(first.get(i).getName(), other.get(i).getName()));
             }
@@ -204,7 +231,6 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
         return query.getSelect();
     }
 
-    /** No program can mean this, so it is refused with all defaults. */
     private static void refuseConvertedFactor(Field<?> field) {
         var operands =
                 switch (field) {
@@ -237,19 +263,24 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
                 && (recoded.plainType() == String.class
                         ? field.getType() == String.class
                         : Number.class.isAssignableFrom(field.getType()))) {
-            report.accept(
+            report(
+                    WrappedBinding.isRescaled(field),
                     "in a multiset, jOOQ would skip the converter of the column %s: collect a join with Groups.by, or use a @ValueType"
                             .formatted(field.getName()));
         }
     }
 
     private void checkNumber(Field<?> field, VisitContext visit) {
+        if ((field instanceof QOM.Sum || field instanceof QOM.Avg)
+                && StoredAmounts.isBareTotal(visit.queryParts())) {
+            report(true, CALCULATION);
+        }
         var recoded = WrappedBinding.ofRecoded(field);
         if (recoded != null) {
             visit.context().data(RecodedColumns.class, true);
             refuseConvertedFactor(field);
             if (calculates(field)) {
-                reportCalculation();
+                report(addsUnits(field), CALCULATION);
             }
         }
         if (visit.context().data(RecodedColumns.class) != null
@@ -257,6 +288,14 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
                 && !isSortKey(field, visit)) {
             operation(visit.queryParts()).ifPresent(outer -> compare(outer, field));
         }
+    }
+
+    private static boolean addsUnits(Field<?> field) {
+        return switch (field) {
+            case QOM.Add<?> sum -> StoredAmounts.differInUnit(sum.$arg1(), sum.$arg2());
+            case QOM.Sub<?> rest -> StoredAmounts.differInUnit(rest.$arg1(), rest.$arg2());
+            default -> false;
+        };
     }
 
     /** jOOQ may put a function around it, to emulate {@code nullsLast()}. */
@@ -332,11 +371,10 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
                 || field instanceof QOM.Default;
     }
 
-    private void reportCalculation() {
-        report.accept(
-                "the database would calculate with the stored form of a number that has a"
-                    + " converter: ask for that form, as in"
-                    + " sum(COLUMN.coerce(Long.class)).coerce(COLUMN), or use a @ValueType without"
-                    + " one");
+    private void report(boolean isSurelyWrong, String message) {
+        if (isSurelyWrong) {
+            throw new StatementRefused(message, null);
+        }
+        report.accept(message);
     }
 }

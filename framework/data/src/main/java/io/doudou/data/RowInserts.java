@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import io.doudou.call.Tenant;
 import io.doudou.data.Column.Trait;
 import io.doudou.data.TableSql.Statement;
 
@@ -63,11 +64,29 @@ final class RowInserts<R, K> {
         try {
             return Optional.of(table.statements().atomically(() -> insert(row)));
         } catch (ConstraintViolated violated) {
-            if (violated.rule() != ConstraintViolated.Rule.UNIQUE) {
+            if (violated.rule() != ConstraintViolated.Rule.UNIQUE || isOfAnotherTenant(row)) {
                 throw violated;
             }
             return Optional.empty();
         }
+    }
+
+    /** Whether another tenant has the record's key, so that its own would never find a row. */
+    private boolean isOfAnotherTenant(R row) {
+        var tenant = sql.tenant();
+        if (tenant == null
+                || tenant.column().is(Trait.KEY)
+                || !hasKey(row)
+                || fills.lacksKey(row)) {
+            return false;
+        }
+        var own = tenant.written(ValueCells.of(dao, row).get(tenant.index()));
+        return Tenant.ALL
+                .call(() -> table.get(dao.key(row)))
+                .filter(
+                        stored ->
+                                !tenant.isSame(own, ValueCells.of(dao, stored).get(tenant.index())))
+                .isPresent();
     }
 
     /** Inserts a row without these columns. */

@@ -149,6 +149,10 @@ final class Session {
         return isUsed;
     }
 
+    boolean isReadOnly() {
+        return terms.isReadOnly();
+    }
+
     void markWritten() {
         hasWritten = true;
     }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Reads the views, routines and triggers of a database that has no row security. */
 record StoredPrograms(Connection connection, Dialect dialect) {
@@ -45,22 +46,53 @@ record StoredPrograms(Connection connection, Dialect dialect) {
                                         : "view_definition is not null"));
     }
 
-    /** Procedures and functions. H2 has the source of those that are not compiled classes. */
+    /** Procedures and functions. */
     List<Program> routines() throws SQLException {
-        return dialect == Dialect.SQLITE
-                ? List.of()
-                : read(
-                        "select routine_name, routine_definition from information_schema.routines"
-                                + " where "
-                                + (dialect.isMySql()
-                                        ? "routine_schema = database()"
-                                        : "routine_definition is not null"));
+        var all = "select routine_name, routine_definition from information_schema.routines where ";
+        return switch (dialect) {
+            case SQLITE -> List.of();
+            case MARIADB, MYSQL -> read(all + "routine_schema = database()");
+            case H2, POSTGRES ->
+                    Stream.concat(read(all + "routine_definition is not null").stream(), compiled())
+                            .toList();
+        };
     }
 
-    /** Their bodies. Those of H2 are Java, and PostgreSQL applies its policies to them. */
+    /** The functions of H2 that have no source, and that it gives its connection. */
+    private Stream<Program> compiled() throws SQLException {
+        return read(
+                        "select routine_name, external_name from information_schema.routines where"
+                                + " routine_definition is null and external_name is not null")
+                .stream()
+                .filter(it -> takesConnection(it.text()))
+                .map(it -> new Program(it.name(), ""));
+    }
+
+    /** An aggregate has only the name of its class, and gets a connection too. */
+    private static boolean takesConnection(String method) {
+        var path = method.replaceFirst("\\(.*", "");
+        int dot = path.lastIndexOf('.');
+        try {
+            var loader = Thread.currentThread().getContextClassLoader();
+            return Stream.of(
+                            Class.forName(path.substring(0, Math.max(0, dot)), false, loader)
+                                    .getMethods())
+                    .filter(it -> it.getName().equals(path.substring(dot + 1)))
+                    .anyMatch(it -> List.of(it.getParameterTypes()).contains(Connection.class));
+        } catch (ClassNotFoundException | LinkageError unknown) {
+            return true;
+        }
+    }
+
+    /**
+     * Their bodies; of H2, whose triggers are Java, their comments. PostgreSQL applies its policies
+     * to them.
+     */
     List<Program> triggers() throws SQLException {
         return switch (dialect) {
-            case H2, POSTGRES -> List.of();
+            case POSTGRES -> List.of();
+            case H2 ->
+                    read("select distinct trigger_name, remarks from information_schema.triggers");
             case MARIADB, MYSQL ->
                     read(
                             "select trigger_name, action_statement from information_schema.triggers"

@@ -11,8 +11,10 @@ import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
 
@@ -85,7 +87,8 @@ final class TenantConnection implements InvocationHandler {
                 && arguments != null
                 && arguments[0] instanceof Class<?> type
                 && type.getSimpleName().matches("PGConnection|BaseConnection|PgConnection")) {
-            beforeDriverCall();
+            // The driver's COPY passes no statement, and would have the tenant of an earlier one.
+            restore(wanted());
         }
         if (method.getName().equals("rollback")) {
             undo();
@@ -96,16 +99,14 @@ final class TenantConnection implements InvocationHandler {
                 : result;
     }
 
-    /**
-     * The driver's {@code COPY} passes no statement, and would have the tenant of an earlier one.
-     */
-    private synchronized void beforeDriverCall() throws SQLException {
+    /** Gives an open transaction this setting, for work that is no statement of its own. */
+    private synchronized void restore(String tenant) throws SQLException {
         var engine = Dialect.POSTGRES.engine();
         if (mayBeSet
-                && !wanted().equals(known)
+                && !tenant.equals(known)
                 && engine.isInTransaction(driver)
                 && engine.commitRefusal(connection).isEmpty()) {
-            set(wanted());
+            set(tenant);
         }
     }
 
@@ -117,24 +118,49 @@ final class TenantConnection implements InvocationHandler {
 
     private Statement watched(Connection proxy, Statement statement, String prepared) {
         var ofBatch = new AtomicReference<@Nullable String>();
+        var ofRows = new AtomicReference<>("");
         return Proxies.proxy(
                 Proxies.kind(statement),
                 (_, method, arguments) -> {
                     var name = method.getName();
-                    var tenant = name.endsWith("Batch") ? tenantOfBatch(name, ofBatch) : null;
-                    if (!name.startsWith("execute")) {
-                        return name.equals("getConnection")
-                                ? proxy
-                                : Proxies.call(statement, method, arguments);
+                    var batched = name.endsWith("Batch") ? tenantOfBatch(name, ofBatch) : null;
+                    if (name.equals("getConnection")) {
+                        return proxy;
                     }
-                    var sql =
-                            arguments != null && arguments[0] instanceof String text
-                                    ? text
-                                    : prepared;
-                    return execute(
-                            sql,
-                            tenant == null ? wanted() : tenant,
-                            () -> Proxies.call(statement, method, arguments));
+                    Object result;
+                    if (name.startsWith("execute")) {
+                        var sql =
+                                arguments != null && arguments[0] instanceof String text
+                                        ? text
+                                        : prepared;
+                        var tenant = batched == null ? wanted() : batched;
+                        ofRows.set(tenant);
+                        result =
+                                execute(
+                                        sql,
+                                        tenant,
+                                        () -> Proxies.call(statement, method, arguments));
+                    } else {
+                        result = Proxies.call(statement, method, arguments);
+                    }
+                    return result instanceof ResultSet rows && statement.getFetchSize() > 0
+                            ? cursor(rows, Objects.requireNonNull(ofRows.get()))
+                            : result;
+                });
+    }
+
+    /**
+     * The server goes on with a query each time that the driver fetches more of its rows. Another
+     * tenant's statement may have changed the setting since.
+     */
+    private ResultSet cursor(ResultSet rows, String tenant) {
+        return Proxies.proxy(
+                ResultSet.class,
+                (_, method, arguments) -> {
+                    if (method.getName().equals("next") || method.getName().equals("isLast")) {
+                        restore(tenant);
+                    }
+                    return Proxies.call(rows, method, arguments);
                 });
     }
 

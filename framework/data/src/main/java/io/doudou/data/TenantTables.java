@@ -138,7 +138,14 @@ final class TenantTables implements TenantCaches {
                 catalog,
                 connection -> {
                     for (var each : new StoredPrograms(connection, dialect).triggers()) {
-                        if (exposure.isUsedBy(each.text(), dialect) && !each.mentions(columns)) {
+                        if (each.mentions(columns)) {
+                            continue;
+                        }
+                        if (dialect == Dialect.H2) {
+                            refuseSetup(
+                                    "the trigger %s may use the rows of all tenants: limit it to one, and name the tenant's column in its comment, as in: comment on trigger %1$s is 'compares %s'"
+                                            .formatted(each.name(), columns.iterator().next()));
+                        } else if (exposure.isUsedBy(each.text(), dialect)) {
                             refuseSetup(
                                     "the trigger %s uses a table with tenants, and nothing limits it to one: compare the tenant's column in it"
                                             .formatted(each.name()));
@@ -233,6 +240,13 @@ final class TenantTables implements TenantCaches {
 
     private void discover(Set<String> names, Catalog catalog) {
         if (declared.isDue(names)) {
+            discover(catalog);
+        }
+    }
+
+    /** Looks for the tables with tenants that have no DAO yet. */
+    void discover(Catalog catalog) {
+        if (!declared.isDone()) {
             ask(
                     catalog,
                     connection -> {

@@ -24,7 +24,10 @@ final class Transactions {
         this.libraries = libraries;
         this.sessions =
                 new CurrentSession(
-                        libraries, StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(settings));
+                        libraries,
+                        StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(settings),
+                        new EarlyEvents(
+                                connections, StricterRule.CONSISTENT_EVENTS.binds(settings)));
     }
 
     /** The transaction of this thread; null outside of one. */

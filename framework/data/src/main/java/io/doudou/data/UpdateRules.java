@@ -118,44 +118,51 @@ record UpdateRules(Statements statements) implements VisitListener {
         }
     }
 
-    /** The insert with the audit columns that it leaves out; empty if it leaves out none. */
+    /** The insert with the version and audit columns that it leaves out; empty if it has all. */
     private Optional<QOM.Insert<?>> stamped(QOM.Insert<?> insert, VisitContext visit) {
         if (batched(visit) == null) {
             for (var each : Assignment.of(insert)) {
                 each.parameters().forEach(value -> check(insert.$into(), each, value));
             }
         }
-        var missing = missingStamps(insert);
-        if (missing.isEmpty()) {
-            return Optional.empty();
-        }
+        var missing = new ArrayList<>(missingStamps(insert));
+        boolean hasValues = insert.$select() == null && !insert.$defaultValues();
         if (!statements.appliesTableRules()) {
-            statements
-                    .warnings()
-                    .warn(
-                            "an insert through jOOQ leaves out %s: use the DAO (any insert sets it from doudou.defaults 0.6.0 on)"
-                                    .formatted(missing.getFirst().field()));
+            if (!missing.isEmpty()) {
+                statements
+                        .warnings()
+                        .warn(
+                                "an insert through jOOQ leaves out %s: use the DAO (any insert sets it from doudou.defaults 0.6.0 on)"
+                                        .formatted(missing.getFirst().field()));
+            }
             return Optional.empty();
         }
-        if (insert.$select() != null || insert.$defaultValues()) {
+        if (hasValues) {
+            missing.addAll(
+                    leftOut(insert, it -> it.is(Trait.VERSION) && !it.is(Trait.NOT_INSERTED)));
+        } else if (!missing.isEmpty()) {
             throw new StatementRefused(
                     "an insert without a list of values cannot fill the audit column %s: give it a value"
                             .formatted(missing.getFirst().field()),
                     null);
         }
+        return missing.isEmpty() ? Optional.empty() : Optional.of(with(insert, missing));
+    }
+
+    private QOM.Insert<?> with(QOM.Insert<?> insert, List<Automatic> missing) {
         var columns = new ArrayList<Field<?>>(insert.$columns());
         missing.forEach(each -> columns.add(each.field()));
         var now = statements.now();
-        var stamps = missing.stream().<Field<?>>map(each -> each.stamp(now)).toList();
+        var added = missing.stream().<Field<?>>map(each -> each.first(now)).toList();
         var rows =
                 insert.$values().stream()
                         .map(
                                 row ->
                                         DSL.row(
-                                                Stream.concat(row.fieldStream(), stamps.stream())
+                                                Stream.concat(row.fieldStream(), added.stream())
                                                         .toList()))
                         .toList();
-        return Optional.of(insert.$columns(columns).$values(rows));
+        return insert.$columns(columns).$values(rows);
     }
 
     /** {@code setAllToExcluded()} would give an existing row the version of a new one. */
@@ -177,14 +184,18 @@ record UpdateRules(Statements statements) implements VisitListener {
                 .anyMatch(it -> it.getValue() instanceof Number number && number.longValue() == 0);
     }
 
-    /** An insert that lists no columns has all. */
     private static List<Automatic> missingStamps(QOM.Insert<?> insert) {
+        return leftOut(insert, Column::isStamp);
+    }
+
+    /** An insert that lists no columns has all. */
+    private static List<Automatic> leftOut(QOM.Insert<?> insert, Predicate<Column<?>> chosen) {
         if (!(insert.$into() instanceof RecordTable<?> table)
                 || (insert.$columns().isEmpty() && !insert.$defaultValues())) {
             return List.of();
         }
         var given = insert.$columns().stream().map(Field::getName).toList();
-        return stamps(table)
+        return columns(table, chosen)
                 .filter(it -> given.stream().noneMatch(it.column().name()::equalsIgnoreCase))
                 .toList();
     }
@@ -349,6 +360,11 @@ record UpdateRules(Statements statements) implements VisitListener {
 
     /** A column that a statement sets without being told to. */
     private record Automatic(Field<?> field, Column<?> column) {
+
+        /** Its value in a new row. */
+        Field<?> first(Instant now) {
+            return column.is(Trait.VERSION) ? DSL.inline(0, field) : stamp(now);
+        }
 
         Field<?> stamp(Instant now) {
             return DSL.inline(Fills.stamp(column, now), field);

@@ -23,17 +23,8 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.sql.SQLException;
 import java.time.Duration;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.OffsetDateTime;
-import java.time.ZoneOffset;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -51,28 +42,6 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
     private static final BigDecimal NANOS_OF_SECOND = BigDecimal.valueOf(1_000_000_000);
     private static final Set<Class<?>> WHOLE =
             Set.of(Byte.class, Short.class, Integer.class, Long.class);
-
-    /** Ascending samples. As text, 10 comes before 9. */
-    private static final List<Integer> NUMBERS = List.of(-10, -1, 0, 1, 2, 9, 10, 100);
-
-    private static final List<String> TEXTS = List.of("a", "ab", "b", "ba", "c", "m", "n", "z");
-
-    /** Ascending too. With the day first, or without leading zeros, their texts are not. */
-    private static final List<LocalDateTime> TIMES =
-            Stream.of(
-                            "1999-12-31T09:00",
-                            "2001-02-28T08:00",
-                            "2001-10-01T07:00",
-                            "2002-01-02T06:00")
-                    .map(LocalDateTime::parse)
-                    .toList();
-
-    private static final Map<Class<?>, Function<LocalDateTime, Object>> TIME_TYPES =
-            Map.of(
-                    LocalDate.class, LocalDateTime::toLocalDate,
-                    LocalDateTime.class, time -> time,
-                    Instant.class, time -> time.toInstant(ZoneOffset.UTC),
-                    OffsetDateTime.class, time -> time.atOffset(ZoneOffset.UTC));
 
     private final Binding<?, T> usual;
     private final Converter<S, T> converter;
@@ -103,7 +72,7 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
                     DefaultDataType.getDataType(SQLDialect.DEFAULT, plain.getType()), usual, exact);
         }
         return plain.getType() == String.class
-                        && (isBuiltIn(exact.toType()) || TIME_TYPES.containsKey(exact.toType()))
+                        || (plain.getType() == byte[].class && StoredOrder.exists(exact.toType()))
                 ? DefaultDataType.getDataType(SQLDialect.DEFAULT, plain.getType())
                         .asConvertedDataType(
                                 new WrappedBinding<>(
@@ -160,7 +129,27 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
     static boolean isRecodedTime(@Nullable Object part) {
         return part instanceof Field<?> field
                 && field.getBinding() instanceof WrappedBinding
-                && TIME_TYPES.containsKey(field.getType());
+                && StoredOrder.isTime(field.getType());
+    }
+
+    /** Whether a converter stores a part's objects as numbers, which need not add up as they do. */
+    static boolean isRecodedObject(@Nullable Object part) {
+        return part instanceof Field<?> field
+                && field.getBinding() instanceof WrappedBinding<?, ?> own
+                && Number.class.isAssignableFrom(own.plainType())
+                && own.isOpaque();
+    }
+
+    private boolean isOpaque() {
+        var inner = StoredOrder.innermost(exact.toType());
+        return !isBuiltIn(inner) && inner != Duration.class;
+    }
+
+    /** Whether the database has another number for a part than the program, such as its cents. */
+    static boolean isRescaled(@Nullable Object part) {
+        var recoded = ofRecoded(part);
+        return recoded != null
+                && recoded.stored(1).filter(it -> it.compareTo(BigDecimal.ONE) != 0).isPresent();
     }
 
     private boolean rescales() {
@@ -217,8 +206,7 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
 
     /** Whether the database sorts a part's values in another order than they have in Java. */
     static boolean losesOrder(@Nullable Object part) {
-        return (ofRecoded(part) != null || isRecodedTime(part))
-                && part instanceof Field<?> field
+        return part instanceof Field<?> field
                 && field.getBinding() instanceof WrappedBinding<?, ?> own
                 && !own.keepsOrder();
     }
@@ -234,27 +222,10 @@ final class WrappedBinding<S, T> implements Binding<S, T> {
     private boolean keepsOrder() {
         var known = keepsOrder;
         if (known == null) {
-            known = samplesKeepOrder();
+            known = StoredOrder.isKept(exact);
             keepsOrder = known;
         }
         return known;
-    }
-
-    @SuppressWarnings("unchecked") // Only numbers and strings are stored, each as one class.
-    private boolean samplesKeepOrder() {
-        var stored = new ArrayList<Comparable<Object>>();
-        for (Object sample : samples()) {
-            storedForm(sample).ifPresent(it -> stored.add((Comparable<Object>) it));
-        }
-        return stored.equals(stored.stream().sorted().toList());
-    }
-
-    private List<?> samples() {
-        var time = TIME_TYPES.get(exact.toType());
-        if (time != null) {
-            return TIMES.stream().map(time).toList();
-        }
-        return exact.toType() == String.class ? TEXTS : NUMBERS;
     }
 
     @Override

@@ -185,6 +185,31 @@ class RowSecurityTest {
     }
 
     @Test
+    void aCursorThatIsReadAfterAnotherTenantsStatementShowsNoneOfItsRows() {
+        try (var database = openAsOwner()) {
+            var query =
+                    database.jooq()
+                            .resultQuery(
+                                    "select text from note union all select text from note union"
+                                            + " all select text from note")
+                            .fetchSize(1);
+            for (var other : List.of(Tenant.of("b"), Tenant.ALL)) {
+                database.transaction(
+                        () -> {
+                            try (var rows = Tenant.of("a").call(query::fetchLazy)) {
+                                var seen = new ArrayList<Object>();
+                                for (var row : rows) {
+                                    seen.add(row.get(0));
+                                    assertThat(other.call(() -> texts(database))).contains("of b");
+                                }
+                                assertThat(seen).containsExactly("of a", "of a", "of a");
+                            }
+                        });
+            }
+        }
+    }
+
+    @Test
     void aCursorAndABatchKeepTheirTenant() {
         try (var database = openAsOwner()) {
             var a = Tenant.of("a");

@@ -93,7 +93,7 @@ public final class NsqBroker implements Broker {
     public Handover publishToQueues(String topic, Message message) {
         Predicate<Nsqd> hasQueue =
                 server -> {
-                    var hasChannels = server.has(topic, TopicStats::hasChannels);
+                    var hasChannels = server.has(topic, TopicStats::hasLastingChannels);
                     context.notices().ofMemory(server);
                     return hasChannels;
                 };
@@ -123,7 +123,7 @@ public final class NsqBroker implements Broker {
                 .offer(
                         server -> {
                             if (context.mayCreate() && context.servers().maySwitch()) {
-                                copies.prepare(server, topic);
+                                copies.prepare(server, topic, context.servers());
                             }
                             var suits = isSuitable.test(server);
                             if (suits) {

@@ -108,10 +108,10 @@ final class Servers implements AutoCloseable {
                     return true;
                 }
             } catch (Unreachable away) {
-                failedNanos.put(server, ticker.nanos());
+                avoid(server);
                 failure = failure == null ? away : failure;
             } catch (Unknown silent) {
-                failedNanos.put(server, ticker.nanos());
+                avoid(server);
                 throw silent;
             }
         }
@@ -119,6 +119,16 @@ final class Servers implements AutoCloseable {
             throw failure;
         }
         return false;
+    }
+
+    /** Notes a server that could not be reached. */
+    void avoid(Nsqd server) {
+        failedNanos.put(server, ticker.nanos());
+    }
+
+    /** Those that have not failed lately. */
+    List<Nsqd> responding() {
+        return inOrderOfUse().stream().filter(it -> !failedNanos.containsKey(it)).toList();
     }
 
     /** Whether a publisher may ever change its server. */

@@ -43,6 +43,11 @@ record TopicStats(String name, long depth, long published, Map<String, Channel> 
         return !channels.isEmpty();
     }
 
+    /** An ephemeral channel, such as that of {@code nsq_tail}, keeps nothing for a queue. */
+    boolean hasLastingChannels() {
+        return channels.keySet().stream().anyMatch(name -> !name.endsWith("#ephemeral"));
+    }
+
     long backlog(String channel) {
         return depth + channels.getOrDefault(channel, new Channel(0, 0)).backlog();
     }

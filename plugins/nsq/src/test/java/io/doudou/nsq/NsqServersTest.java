@@ -128,6 +128,41 @@ class NsqServersTest {
     }
 
     @Test
+    void aPublisherThatStartsOnANewServerGivesItTheQueuesOfTheOthers() {
+        try (var fresh = new NsqServer();
+                var old = new NsqServer();
+                var broker =
+                        NsqServer.open(
+                                fresh.settings()
+                                        .with(
+                                                NsqOptions.ADDRESS,
+                                                fresh.address() + "," + old.address()))) {
+            old.createChannel("orders", "billing");
+            old.createChannel("orders", Names.ALONE + "1");
+
+            broker.publish("orders", Message.of("1"));
+
+            assertThat(fresh.topics().getFirst().channels()).containsOnlyKeys("billing");
+            eventually(() -> fresh.topics().getFirst().backlog("billing") == 1);
+        }
+    }
+
+    @Test
+    void anEphemeralChannelIsNoQueueForAnOutbox() {
+        try (var server = new NsqServer();
+                var broker = NsqServer.open(server.settings())) {
+            server.createChannel("orders", "tail%23ephemeral");
+            assertThat(server.topics().getFirst().has("tail#ephemeral")).isTrue();
+
+            assertThat(broker.publishToQueues("orders", Message.of("1")))
+                    .isEqualTo(Handover.NO_QUEUE);
+            server.createChannel("orders", "billing");
+            assertThat(broker.publishToQueues("orders", Message.of("1")))
+                    .isEqualTo(Handover.QUEUED);
+        }
+    }
+
+    @Test
     void tlsAndASecretLetInOnlyWhoHasBoth(@TempDir Path folder) throws Exception {
         var own = Certificate.make(folder, "ip:127.0.0.1");
         try (var authorizer = new Authorizer(".*");

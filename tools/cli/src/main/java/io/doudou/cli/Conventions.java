@@ -3,7 +3,9 @@ package io.doudou.cli;
 import io.doudou.cli.feature.PomText;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Project;
+import io.doudou.cli.project.SourceText;
 import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.release.StricterRule;
@@ -16,6 +18,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -28,25 +33,92 @@ final class Conventions {
     private static final Map<String, String> DEFAULTS =
             Map.of("doudou.routePattern", "0", "doudou.case", "camel", "doudou.omitEmpty", "false");
 
+    private static final Pattern SERVICE =
+            Pattern.compile(
+                    "\\bio\\.doudou\\.service\\.Service\\b|(?s)\\bio\\.doudou\\.service\\.\\*.*@Service\\b");
+    private static final Pattern TABLE = Pattern.compile("@(jakarta\\.persistence\\.)?Table\\b");
+
     private final Path pom;
     private final Map<String, String> present = new LinkedHashMap<>();
     private final List<String> added = new ArrayList<>();
 
-    /** Reads the POMs. In a system, those of other services do not count. */
+    /** The options of each module, if they must agree and do not. */
+    private final List<String> conflict = new ArrayList<>();
+
+    /** Those of the project's service interfaces. */
     Conventions(Project project) {
+        this(project, SERVICE, _ -> true);
+    }
+
+    /** Those of the project's tables, whose columns and keys depend only on the defaults. */
+    static Conventions ofTables(Project project) {
+        return new Conventions(project, TABLE, StricterRule.PROPERTY::equals);
+    }
+
+    /**
+     * Reads the POMs. In a system, those of other services do not count.
+     *
+     * @param declaration finds the sources whose modules decide
+     * @param decisive tells the names of the options on which these modules must agree
+     */
+    private Conventions(Project project, Pattern declaration, Predicate<String> decisive) {
         this.pom = project.root().resolve("pom.xml");
-        project.property(project.mainModule(), StricterRule.PROPERTY)
-                .filter(release -> !release.contains("${"))
-                .ifPresent(release -> present.put(StricterRule.PROPERTY, release));
         var api = SystemFolder.apiOf(project.home());
+        var options = new LinkedHashMap<Module, Map<String, String>>();
         for (var module : project.modules()) {
             if (module.folder().startsWith(project.home()) || module.folder().startsWith(api)) {
-                var own = project.generatorOptions(module);
-                own.values().removeIf(value -> value.contains("${"));
-                present.putAll(own);
+                options.put(module, optionsOf(project, module));
             }
         }
-        present.remove("doudou.contract");
+        options.values().forEach(present::putAll);
+        if (options.values().stream().distinct().count() > 1) {
+            options.keySet().removeIf(module -> !declares(module, declaration));
+            options.values().forEach(own -> own.keySet().removeIf(decisive.negate()));
+            follow(options, decisive);
+        }
+    }
+
+    private static Map<String, String> optionsOf(Project project, Module module) {
+        var options = new LinkedHashMap<String, String>();
+        project.property(module, StricterRule.PROPERTY)
+                .ifPresent(release -> options.put(StricterRule.PROPERTY, release));
+        project.generatorOptions(module)
+                .forEach(
+                        (name, value) -> {
+                            if (!value.contains("${")) {
+                                options.put(name, value);
+                            }
+                        });
+        options.values().removeIf(value -> value.contains("${"));
+        options.remove("doudou.contract");
+        return options;
+    }
+
+    private static boolean declares(Module module, Pattern declaration) {
+        return module.javaFiles().stream()
+                .anyMatch(file -> declaration.matcher(SourceText.read(file).text()).find());
+    }
+
+    /** One compilation has one set of options, so it cannot be right for modules that differ. */
+    private void follow(
+            SequencedMap<Module, Map<String, String>> deciding, Predicate<String> decisive) {
+        if (deciding.isEmpty()) {
+            return;
+        }
+        present.keySet().removeIf(decisive);
+        present.putAll(deciding.firstEntry().getValue());
+        if (deciding.values().stream().map(Conventions::inEffect).distinct().count() > 1) {
+            deciding.forEach(
+                    (module, own) -> conflict.add(module.name() + " has " + inEffect(own)));
+        }
+    }
+
+    private static List<String> inEffect(Map<String, String> options) {
+        return options.entrySet().stream()
+                .filter(it -> !it.getValue().equals(DEFAULTS.getOrDefault(it.getKey(), "false")))
+                .map(Conventions::argument)
+                .sorted()
+                .toList();
     }
 
     /**
@@ -89,8 +161,18 @@ final class Conventions {
         return "-A" + option.getKey() + "=" + option.getValue();
     }
 
-    /** All of them, as arguments of the compiler. */
+    /**
+     * All of them, as arguments of the compiler.
+     *
+     * @throws Failure if the modules disagree
+     */
     List<String> arguments() {
+        if (!conflict.isEmpty()) {
+            throw new Failure(
+                    "this command reads all modules at once, but their options differ; give them"
+                            + " the same ones, in the outermost build file",
+                    conflict);
+        }
         return Stream.concat(present.entrySet().stream().map(Conventions::argument), added.stream())
                 .toList();
     }

@@ -28,7 +28,7 @@ final class DatabaseChoice implements AutoCloseable {
     private Optional<LocalDatabases> databases = Optional.empty();
 
     <T> T read(CommandContext context, Project project, DdlOptions.ProjectReader<T> reader) {
-        var code = new ProjectCode(context, project);
+        var code = new ProjectCode(context, project, Conventions.ofTables(project));
         var settings = open(context.downTo(project.home()), project.home());
         var libraries = code.runtimeLibraries();
         try (var javac = new Javac()) {

@@ -105,7 +105,7 @@ final class ContractCheck {
     }
 
     /** Commands analyze the sources of several modules at once. */
-    private Contract releasedFor(TypeElement type) {
+    Contract releasedFor(TypeElement type) {
         var own = files.released(type);
         return own.isEmpty() ? released : own;
     }

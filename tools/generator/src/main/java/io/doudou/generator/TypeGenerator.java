@@ -208,7 +208,8 @@ record TypeGenerator(
                     StricterRule.CLOSED_TENANTS.binds(options.defaults())
                             ? SharedTables.scope(table, type)
                             : "";
-            contract.add(SectionReader.readWithChildren(table, scope), type);
+            contract.add(
+                    SectionReader.readWithChildren(table, scope, contract.releasedFor(type)), type);
         }
     }
 

@@ -19,6 +19,7 @@ import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 /**
  * One attempt of a call or an event that takes effect once. It gives the calls and events of its
@@ -28,6 +29,9 @@ import java.util.function.Supplier;
 public final class OnceScope {
 
     private static final Work.Key<OnceScope> CURRENT = new Work.Key<>();
+    private static final Pattern DERIVED =
+            Pattern.compile(
+                    "\\p{XDigit}{8}-\\p{XDigit}{4}-8\\p{XDigit}{3}-\\p{XDigit}{4}-\\p{XDigit}{12}");
 
     private final Thread thread = Thread.currentThread();
     private final String name;
@@ -67,6 +71,11 @@ public final class OnceScope {
 
     public static Optional<OnceScope> current() {
         return Optional.ofNullable(CURRENT.get());
+    }
+
+    /** Whether the key of a call has the form of those that an attempt derives. */
+    public static boolean isDerived(String key) {
+        return DERIVED.matcher(key).matches();
     }
 
     /** Runs the attempt. */

@@ -1,6 +1,7 @@
 package io.doudou.data.inbox;
 
 import io.doudou.call.once.OnceKey;
+import io.doudou.call.once.OnceScope;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -74,6 +75,11 @@ final class HashedKey {
 
     OnceKey.Kind kind() {
         return key.kind();
+    }
+
+    /** Whether a receiver or a method that takes effect once has made it for one of its calls. */
+    boolean isDerived() {
+        return key.kind() == OnceKey.Kind.CALL && OnceScope.isDerived(key.id());
     }
 
     String target() {

@@ -131,6 +131,10 @@ final class InboxTable {
 
     private long lifetime(HashedKey key, Role role) {
         long wanted = key.kind() == Kind.CALL ? callMillis : eventMillis;
+        if (key.isDerived()) {
+            // A late delivery or a replay of an event makes its calls again.
+            wanted = Math.max(callMillis, eventMillis);
+        }
         long rounded = (Math.ceilDiv(wanted, InboxSql.MINUTE) + 1) * InboxSql.MINUTE;
         return switch (role) {
             case EXACT, COPY -> rounded;

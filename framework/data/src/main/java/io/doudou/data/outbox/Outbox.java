@@ -215,9 +215,10 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
      * before it.
      */
     private Message sent(Message message) {
+        var scope = CallScope.current();
         return Housekeeping.isInTransaction(database)
-                ? OnceScope.outside(() -> message.sentIn(CallScope.current()))
-                : message.sentIn(CallScope.current());
+                ? database.unchecked(() -> OnceScope.outside(() -> message.sentIn(scope)))
+                : message.sentIn(scope);
     }
 
     /** Runs an insert, again if it came before the creation of its table. */

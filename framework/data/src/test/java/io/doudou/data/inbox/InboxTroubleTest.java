@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.call.once.OnceScope;
 import io.doudou.data.Database;
 import io.doudou.data.DatabaseOptions;
 import io.doudou.data.DatabaseUnavailable;
@@ -30,7 +31,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** The inbox with wrong settings, careless handlers, and databases that do not let it work. */
 class InboxTroubleTest {
@@ -102,6 +105,31 @@ class InboxTroubleTest {
             run(inbox, call("a"), () -> "");
             var hours = "select (max(expires_at) - min(expires_at)) / 3600000 from doudou_inbox";
             assertThat(own.<Long>jdbc(on -> Jdbc.number(on, hours))).isEqualTo(99);
+        }
+    }
+
+    @Test
+    void theKeyOfAReceiversCallIsKeptAsLongAsItsEventAndARandomOneIsNot() throws Exception {
+        try (var own = Database.at(Databases.create(Dialect.H2));
+                var inbox = Inbox.of(own)) {
+            var derived = new AtomicReference<>("");
+            run(
+                    inbox,
+                    event("a"),
+                    () ->
+                            OnceScope.current()
+                                    .orElseThrow()
+                                    .slots("POST /pay")
+                                    .orElseThrow()
+                                    .call(derived::getAndSet, _ -> false));
+            var days =
+                    "select round((max(expires_at) - min(expires_at)) / 86400000.0) from"
+                            + " doudou_inbox";
+
+            run(inbox, call(derived.get()), () -> "");
+            assertThat(own.<Long>jdbc(on -> Jdbc.number(on, days))).isZero();
+            run(inbox, call(UUID.randomUUID().toString()), () -> "");
+            assertThat(own.<Long>jdbc(on -> Jdbc.number(on, days))).isEqualTo(13);
         }
     }
 

@@ -3,6 +3,7 @@ package io.doudou.data.own;
 import static io.doudou.data.Conditions.allRows;
 import static io.doudou.data.own.QuoteTable.QUOTE;
 import static io.doudou.data.own.RatingTable.RATING;
+import static io.doudou.data.own.ReleaseTable.RELEASE;
 import static io.doudou.data.own.TicketTable.TICKET;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -297,6 +298,122 @@ abstract class CalculationsContract {
         assertThat(ratings.select(allRows(), RATING.POINTS.coerce(String.class))).hasSize(2);
         var authors = jooq.select(RATING.AUTHOR).from(RATING).groupBy(RATING.AUTHOR);
         assertThat(database.page(authors, Page.of(1, 5), String.class).total()).isEqualTo(2);
+    }
+
+    private ReleaseDao releases() {
+        Tables.update(database, Release.class);
+        var releases = ReleaseDao.of(database);
+        releases.insertAll(List.of(Release.of(10), Release.of(9)));
+        return releases;
+    }
+
+    @Test
+    void anyOtherTypeSortsAsInJavaOrIsRefused() {
+        var releases = releases();
+
+        for (var lost :
+                List.<Field<?>>of(
+                        RELEASE.URGENCY, RELEASE.EDITION, RELEASE.SUPPORT, RELEASE.SECRET)) {
+            assertThatThrownBy(() -> releases.selectAll(lost), "%s", lost)
+                    .hasMessageContaining("changes the order");
+        }
+        for (var kept : List.<Field<?>>of(RELEASE.STAGE, RELEASE.SINCE, RELEASE.SEATS)) {
+            assertThat(releases.selectAll(kept)).containsExactly(Release.of(9), Release.of(10));
+        }
+        assertThat(releases.selectAll(RELEASE.EDITION.coerce(String.class))).hasSize(2);
+        assertThat(
+                        releases.count(
+                                RELEASE.EDITION
+                                        .eq(new Release.Rank(9))
+                                        .and(RELEASE.SECRET.eq("s9"))))
+                .isOne();
+    }
+
+    @Test
+    void aClassWithAConverterIsAddedOnlyInItsStoredForm() {
+        var releases = releases();
+        var urgency = RELEASE.URGENCY;
+
+        assertThatThrownBy(
+                        releases.updating().set(urgency, urgency.plus(1)).where(allRows())::execute)
+                .hasMessageContaining("stored form of a Rank");
+        releases.updating()
+                .set(urgency, urgency.coerce(Integer.class).minus(1).coerce(urgency))
+                .where(allRows())
+                .execute();
+        assertThat(releases.get(9L).map(Release::urgency)).contains(new Release.Rank(10));
+    }
+
+    @Test
+    void aCalculatedValueThatItsTypeRefusesIsNeverRead() {
+        var releases = releases();
+        releases.updating().set(RELEASE.SEATS, RELEASE.SEATS.minus(10)).where(allRows()).execute();
+
+        assertThatThrownBy(() -> releases.get(9L)).hasMessageContainingAll("seats", "is no Seats");
+        assertThat(releases.get(10L).map(Release::seats)).contains(new Release.Seats(0));
+    }
+
+    @Test
+    void aTotalOfStoredNumbersDoesNotPassForAnAmount() {
+        var jooq = database.jooq();
+        var cents = DSL.sum(QUOTE.PRICE.coerce(Long.class));
+
+        for (var total :
+                List.of(
+                        cents,
+                        DSL.coalesce(cents, BigDecimal.ZERO).as("price"),
+                        DSL.avg(QUOTE.PRICE.coerce(BigDecimal.class)),
+                        DSL.sum(QUOTE.PRICE.coerce(Long.class).mul(QUOTE.ID)))) {
+            assertThatThrownBy(jooq.select(total).from(QUOTE)::fetch)
+                    .hasMessageContaining("end it with coerce(COLUMN)");
+        }
+        assertThat(
+                        jooq.select(
+                                        cents.coerce(Long.class),
+                                        cents.coerce(QUOTE.PRICE),
+                                        cents.div(new BigDecimal("100.0")),
+                                        DSL.sum(QUOTE.EURO.coerce(BigDecimal.class)))
+                                .from(QUOTE)
+                                .fetchSingle()
+                                .intoList())
+                .map(it -> number(it).toString())
+                .containsExactly("11959.00", "119.59", "119.59", "119.59");
+    }
+
+    @Test
+    void earlierDefaultsRefuseAWrongTotalAndKeepARightOne() {
+        try (var earlier = Databases.withDefaults("0.5.0", url)) {
+            var jooq = earlier.jooq();
+            var sum = DSL.sum(QUOTE.PRICE);
+            List<Query> wrong =
+                    List.of(
+                            jooq.select(sum).from(QUOTE),
+                            jooq.select(DSL.avg(QUOTE.PRICE.mul(QUOTE.ID)).as("mean")).from(QUOTE),
+                            jooq.select(QUOTE.PRICE.plus(QUOTE.AMOUNT)).from(QUOTE),
+                            jooq.selectFrom(QUOTE).where(QUOTE.PRICE.gt(QUOTE.AMOUNT)),
+                            jooq.select(QUOTE.AMOUNT)
+                                    .from(QUOTE)
+                                    .union(DSL.select(QUOTE.PRICE).from(QUOTE)),
+                            jooq.select(DSL.multiset(DSL.select(QUOTE.PRICE).from(QUOTE))),
+                            jooq.update(QUOTE).set(QUOTE.AMOUNT, QUOTE.PRICE).where(allRows()));
+
+            assertThat(wrong)
+                    .allSatisfy(
+                            it ->
+                                    assertThatThrownBy(it::execute)
+                                            .isInstanceOf(StatementRefused.class));
+            assertThat(
+                            jooq.select(
+                                            sum.coerce(QUOTE.PRICE),
+                                            sum.div(new BigDecimal("100.0")),
+                                            DSL.sum(QUOTE.PRICE.coerce(Long.class)))
+                                    .from(QUOTE)
+                                    .where(QUOTE.PRICE.coerce(Long.class).eq(QUOTE.WHOLE))
+                                    .fetchSingle()
+                                    .intoList())
+                    .map(it -> number(it).toString())
+                    .containsExactly("119.59", "119.59", "11959.00");
+        }
     }
 
     private TicketDao tickets() {

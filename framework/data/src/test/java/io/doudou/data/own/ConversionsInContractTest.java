@@ -6,10 +6,13 @@ import io.doudou.contract.Changes;
 import io.doudou.contract.Contract;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.LocalDate;
 import java.util.Map;
 
@@ -52,6 +55,43 @@ class ConversionsInContractTest {
                 .singleElement()
                 .asString()
                 .contains(kind, "code of Stage.LOST");
+    }
+
+    @Test
+    void aNullableEmbeddedRecordKeepsTheFileOfAnEarlierProject(@TempDir Path folder)
+            throws IOException {
+        var required = parcel(folder.resolve("first"), "0.4.0", "", "");
+        var optional = parcel(folder.resolve("second"), "0.4.0", "@Nullable", "");
+
+        assertThat(optional).isNotEqualTo(required);
+        assertThat(parcel(folder.resolve("kept"), "0.4.0", "@Nullable", required))
+                .isEqualTo(required);
+        assertThat(parcel(folder.resolve("later"), "0.4.0", "@Nullable", optional))
+                .isEqualTo(optional);
+        assertThat(parcel(folder.resolve("raised"), "0.5.0", "@Nullable", required))
+                .isEqualTo(optional);
+    }
+
+    private static String parcel(Path folder, String defaults, String presence, String released)
+            throws IOException {
+        Files.createDirectories(folder);
+        if (!released.isEmpty()) {
+            Files.writeString(folder.resolve(Contract.FILE), released);
+        }
+        var source =
+                """
+                @Table public record Parcel(@Id long id, @Embedded %s Address address) {
+                    public record Address(String street, @Nullable String floor) {} }
+                """
+                        .formatted(presence);
+        var sources =
+                Sources.compileIn(
+                        folder,
+                        false,
+                        Map.of("shop.Parcel", source),
+                        "-Adoudou.defaults=" + defaults);
+        assertThat(sources.problems()).isEmpty();
+        return Files.readString(folder.resolve(Contract.FOLDER + "shop.Parcel"));
     }
 
     private static String breaks(Contract released, Contract now) {

@@ -52,25 +52,29 @@ record Sources(List<String> problems, ClassLoader loader) {
     static Sources compile(boolean isEclipse, Map<String, String> files, String... options) {
         try {
             var folder = Files.createTempDirectory(Path.of("target"), "own-types").toAbsolutePath();
-            var paths = new ArrayList<Path>();
-            for (var file : files.entrySet()) {
-                paths.add(write(folder, file.getKey(), file.getValue()));
-            }
-            var problems =
-                    run(
-                            isEclipse
-                                    ? new EclipseCompiler()
-                                    : ToolProvider.getSystemJavaCompiler(),
-                            paths,
-                            folder,
-                            options);
-            return new Sources(
-                    problems,
-                    new URLClassLoader(
-                            new URL[] {folder.toUri().toURL()}, Sources.class.getClassLoader()));
+            return compileIn(folder, isEclipse, files, options);
         } catch (IOException failure) {
             throw new UncheckedIOException(failure);
         }
+    }
+
+    static Sources compileIn(
+            Path folder, boolean isEclipse, Map<String, String> files, String... options)
+            throws IOException {
+        var paths = new ArrayList<Path>();
+        for (var file : files.entrySet()) {
+            paths.add(write(folder, file.getKey(), file.getValue()));
+        }
+        var problems =
+                run(
+                        isEclipse ? new EclipseCompiler() : ToolProvider.getSystemJavaCompiler(),
+                        paths,
+                        folder,
+                        options);
+        return new Sources(
+                problems,
+                new URLClassLoader(
+                        new URL[] {folder.toUri().toURL()}, Sources.class.getClassLoader()));
     }
 
     static Path write(Path folder, String name, String text) throws IOException {

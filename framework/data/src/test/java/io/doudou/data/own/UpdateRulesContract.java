@@ -164,6 +164,85 @@ abstract class UpdateRulesContract {
     }
 
     @Test
+    void anEmptyListOrTextIsNoFilter() {
+        var text = STOCK.CHANGED_BY;
+        var none = List.<Long>of();
+        for (var empty :
+                List.of(
+                        STOCK.ID.notIn(none),
+                        DSL.not(STOCK.ID.in(none)),
+                        DSL.row(STOCK.ID, STOCK.UNITS).notIn(List.of()),
+                        STOCK.ID.eq(7L).or(STOCK.ID.notIn(none)),
+                        STOCK.TAGS.contains(List.of()),
+                        text.contains(""),
+                        text.containsIgnoreCase(""),
+                        text.startsWith(""),
+                        text.startsWithIgnoreCase(""),
+                        text.endsWith(""),
+                        text.endsWithIgnoreCase(""),
+                        text.like("%%"),
+                        text.likeIgnoreCase("%"))) {
+            assertThatThrownBy(() -> stocks.deleteWhere(empty), "%s", empty)
+                    .hasMessageContaining("allRows()");
+            assertThatThrownBy(jooq.update(STOCK).set(STOCK.UNITS, 2).where(empty)::execute)
+                    .hasMessageContaining("allRows()");
+            assertThat(stocks.deleteWhere(empty.and(STOCK.ID.eq(2L)))).isZero();
+        }
+        for (var filter :
+                List.of(
+                        STOCK.ID.in(none),
+                        STOCK.ID.notIn(1L),
+                        text.contains("%"),
+                        text.eq(""),
+                        DSL.row(STOCK.ID, STOCK.UNITS).in(List.of()))) {
+            assertThat(stocks.deleteWhere(filter)).isZero();
+        }
+        assertThat(stocks.deleteWhere(STOCK.ID.notIn(none).and(Conditions.allRows()))).isOne();
+    }
+
+    @Test
+    void anInsertWithoutAVersionBeginsAtZero() {
+        var insert =
+                jooq.insertInto(STOCK)
+                        .set(STOCK.UNITS, 1)
+                        .set(STOCK.TAGS, first.tags())
+                        .set(STOCK.SIZES, first.sizes());
+
+        insert.set(STOCK.ID, 2L).execute();
+        insert.set(STOCK.ID, 3L).set(STOCK.VERSION, 7).execute();
+
+        assertThat(stocks.selectAll(STOCK.ID)).map(Stock::version).containsExactly(0, 0, 7);
+    }
+
+    @Test
+    void aContextOfTheProgramsOwnMayReadButMustSayThatItWrites() {
+        var own = DSL.using(database.dataSource(), jooq.dialect());
+        var update = own.update(STOCK).set(STOCK.UNITS, 2).where(FIRST);
+        List<Runnable> writes =
+                List.of(
+                        update::execute,
+                        own.batch(List.of(update))::execute,
+                        own.insertInto(STOCK).set(STOCK.ID, 2L)::execute,
+                        () -> database.jdbc(it -> DSL.using(it, jooq.dialect()).execute(update)));
+
+        assertThat(writes)
+                .allSatisfy(
+                        it ->
+                                assertThatThrownBy(it::run)
+                                        .hasStackTraceContaining("use database.jooq()"));
+        assertThat(own.fetchCount(STOCK, STOCK.UNITS.eq(1))).isOne();
+        assertThat(database.unchecked(() -> update.execute())).isOne();
+        assertThat(DSL.using(jooq.configuration()).execute(update)).isOne();
+        assertThat(stocks.get(1L).map(Stock::version)).contains(1);
+        try (var earlier = Databases.withDefaults("0.5.0", url);
+                var log = new LogLines("io.doudou.data")) {
+            var _ = StockDao.of(earlier);
+            assertThat(DSL.using(earlier.dataSource(), jooq.dialect()).execute(update)).isOne();
+            assertThat(log.with("DSLContext of your own")).hasSize(1);
+        }
+    }
+
+    @Test
     void anUpdateMaySetThemItself() {
         now = now.plusSeconds(1);
         jooq.update(STOCK)

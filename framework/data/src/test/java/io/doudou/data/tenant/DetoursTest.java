@@ -14,6 +14,7 @@ import io.doudou.data.sql.Jdbc;
 import io.doudou.health.warm.StartCheck;
 import io.doudou.testkit.LogLines;
 
+import org.h2.api.Trigger;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.List;
@@ -98,6 +100,54 @@ class DetoursTest {
                     return rows.next() ? rows.getInt(1) : 0; }'
                 """,
                 "create alias plain for 'java.lang.Math.random'");
+    }
+
+    /** Code that H2 runs. */
+    public static final class Compiled implements Trigger {
+        public Compiled() {}
+
+        public static long count(Connection connection) throws SQLException {
+            return Jdbc.number(connection, "select count(*) from note");
+        }
+
+        @Override
+        public void fire(Connection connection, Object[] before, Object[] after)
+                throws SQLException {
+            Jdbc.execute(connection, "delete from note");
+        }
+    }
+
+    @Test
+    void aCompiledFunctionOfH2ThatGetsTheConnectionIsRefused() throws SQLException {
+        open(Dialect.H2);
+        routinesThatUseTheTableAreRefused(
+                "create alias all_notes for '%s.count'".formatted(Compiled.class.getName()),
+                "create alias plain for 'java.lang.Math.random()'");
+    }
+
+    @Test
+    void aTriggerOfH2MustNameTheTenantInItsComment() throws Exception {
+        open(Dialect.H2);
+        define(
+                "create table visit (code int)",
+                "create trigger tidy after insert on visit for each row call '%s'"
+                        .formatted(Compiled.class.getName()));
+
+        assertThatThrownBy(() -> start(database)).hasMessageContaining("comment on trigger tidy");
+        define("comment on trigger tidy is 'compares tenant'");
+        start(database);
+    }
+
+    @Test
+    void afterStartupAViewIsGuardedInWorkWithoutARequestOrADao() throws Exception {
+        open(Dialect.H2);
+        define("create view texts as select text from note");
+        database.jdbc(it -> it.isValid(0));
+        ((StartCheck) database.checks().getFirst().inspection()).checkStart();
+
+        assertThatThrownBy(() -> database.jooq().fetch("select * from texts"))
+                .hasMessageContaining("has tenants");
+        assertThat(Tenant.ALL.call(() -> database.jooq().fetch("select * from texts"))).hasSize(1);
     }
 
     @Test

@@ -64,7 +64,7 @@ final class RandomWork {
                                                 ? notes.insert(note)
                                                 : notes.insert(note, List.of())));
         all.put("insertAll", () -> add(note -> notes.insertAll(List.of(note)).getFirst()));
-        all.put("insertIfAbsent", () -> notes.insertIfAbsent(note()).ifPresent(this::remember));
+        all.put("insertIfAbsent", this::insertIfAbsent);
         all.put("upsert", () -> upsert(notes::upsert));
         all.put("upsertPresent", () -> upsert(notes::upsertPresent));
         all.put("update", () -> change(note -> notes.update(note).isPresent()));
@@ -141,6 +141,18 @@ final class RandomWork {
                 this::writeCart,
                 this::deleteCart,
                 this::readCarts);
+    }
+
+    private void insertIfAbsent() {
+        var note = note();
+        boolean isOwn = stored.containsKey(note.id());
+        try {
+            var added = notes.insertIfAbsent(note);
+            added.ifPresent(this::remember);
+            assertThat(isOwn && added.isPresent()).isFalse();
+        } catch (ConstraintViolated ofOtherTenant) {
+            assertThat(isOwn).isFalse();
+        }
     }
 
     private void add(UnaryOperator<Note> insert) {

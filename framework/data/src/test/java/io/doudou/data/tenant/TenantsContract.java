@@ -19,6 +19,7 @@ import io.doudou.call.Tenant;
 import io.doudou.call.once.OnceKey;
 import io.doudou.call.once.OnceStore;
 import io.doudou.data.Bounded;
+import io.doudou.data.ConstraintViolated;
 import io.doudou.data.Dao;
 import io.doudou.data.Database;
 import io.doudou.data.DatabaseOptions;
@@ -457,5 +458,50 @@ abstract class TenantsContract {
                                                         .execute()));
         assertThat(ACME.call(() -> notes.get(1L)))
                 .contains(new Note(1, "acme", "a", "fourth", "ada", "alan"));
+    }
+
+    @Test
+    void aKeyOfAnotherTenantDoesNotCountAsPresent() {
+        OTHER.run(() -> notes.insert(Note.of(1, "a", "foreign")));
+        ACME.run(
+                () ->
+                        database.transaction(
+                                () -> {
+                                    notes.insert(Note.of(2, "a", "own"));
+
+                                    assertThatThrownBy(
+                                                    () ->
+                                                            notes.insertIfAbsent(
+                                                                    Note.of(1, "b", "lost")))
+                                            .isInstanceOf(ConstraintViolated.class);
+                                    assertThat(notes.insertIfAbsent(Note.of(2, "b", "same key")))
+                                            .isEmpty();
+                                    assertThat(notes.insertIfAbsent(Note.of(3, "a", "same code")))
+                                            .isEmpty();
+                                    assertThat(notes.selectAll())
+                                            .map(Note::text)
+                                            .containsExactly("own");
+                                }));
+    }
+
+    @Test
+    void aCursorHasTheRowsOfItsCreatorInWhicheverWorkItIsRead() {
+        ACME.run(() -> notes.insertAll(List.of(Note.of(1, "a", "own"), Note.of(2, "b", "own"))));
+        OTHER.run(() -> notes.insert(Note.of(3, "a", "foreign")));
+        var query =
+                database.jooq()
+                        .select(NOTE.TEXT)
+                        .from(NOTE)
+                        .unionAll(DSL.select(NOTE.TEXT).from(NOTE))
+                        .fetchSize(1);
+
+        database.transaction(
+                () -> {
+                    try (var cursor = ACME.call(query::fetchLazy)) {
+                        assertThat(OTHER.call(notes::countAll)).isOne();
+                        assertThat(OTHER.call(() -> cursor.fetchNext(9).getValues(NOTE.TEXT)))
+                                .containsExactly("own", "own", "own", "own");
+                    }
+                });
     }
 }

@@ -5,6 +5,7 @@ import static io.doudou.testkit.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.broker.Broker;
 import io.doudou.broker.DirectDelivery;
 import io.doudou.broker.DirectDelivery.GivenUp;
 import io.doudou.broker.DirectDelivery.Handled;
@@ -19,6 +20,8 @@ import io.doudou.http.client.RawNode;
 import io.doudou.registry.Node;
 import io.doudou.registry.Registry;
 import io.doudou.registry.Service;
+import io.doudou.testkit.LogLines;
+import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -29,6 +32,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
@@ -51,6 +55,33 @@ class FailingReceiverTest {
     void open() throws IOException {
         process = new HttpBrokerProcess(registry);
         direct = process.broker.direct().orElseThrow();
+    }
+
+    @Test
+    void aBrokerThatEndsWithDeadLettersInMemorySaysSo() throws IOException {
+        for (var broker :
+                List.of(
+                        Broker.inMemory(Ticker.system(), new Random(1)),
+                        new HttpBrokerProcess(registry))) {
+            try (var log = new LogLines("io.doudou")) {
+                try (broker) {
+                    broker.subscribe("bills", _ -> {}, BILLING);
+                    var failing =
+                            broker.subscribe(
+                                    "orders",
+                                    _ -> {
+                                        throw new IllegalStateException("no price");
+                                    },
+                                    BILLING.attempts(1));
+                    broker.publish("orders", Message.of("7"));
+                    eventually(() -> failing.deadLetters().orElseThrow().count() == 1);
+                }
+                assertThat(log.with("dead letters are lost"))
+                        .singleElement()
+                        .asString()
+                        .contains("orders: closed, and 1");
+            }
+        }
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.doudou.cli.scaffold;
 
 import io.doudou.cli.edit.Templates;
+import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Names;
 
 import java.util.HashMap;
@@ -137,11 +138,42 @@ public final class Skeleton {
 
     /** All files, in reading order. */
     public List<File> files() {
-        return template(index)
-                .lines()
-                .map(line -> line.split(" +", 2))
-                .map(words -> new File(filled(words[1]), sorted(filled(template(words[0])))))
-                .toList();
+        var files =
+                template(index)
+                        .lines()
+                        .map(line -> line.split(" +", 2))
+                        .map(
+                                words ->
+                                        new File(
+                                                filled(words[1]),
+                                                sorted(filled(template(words[0])))))
+                        .toList();
+        if (files.stream().anyMatch(it -> hidesInterface(it, files))) {
+            throw Failure.usageError(
+                    filled(
+                            "the interface ${doudou:type} would clash with a class that the project"
+                                    + " needs; choose another name, such as"
+                                    + " ${doudou:project}-service"));
+        }
+        return files;
+    }
+
+    /** Whether a source has another class with the name of the service's interface. */
+    private boolean hidesInterface(File file, List<File> all) {
+        if (!file.path().endsWith(".java")) {
+            return false;
+        }
+        var own = filled("import ${doudou:package}.${doudou:type};");
+        var namesakes =
+                file.content()
+                        .lines()
+                        .filter(it -> isImport(it) && it.endsWith(filled(".${doudou:type};")))
+                        .toList();
+        boolean usesOwn =
+                namesakes.contains(own)
+                        || file.content().contains(filled("interface ${doudou:type} "));
+        return (usesOwn && namesakes.stream().anyMatch(it -> !it.equals(own)))
+                || all.stream().filter(it -> it.path().equals(file.path())).count() > 1;
     }
 
     /** Sorts the imports, because the position of the project's own ones depends on its package. */

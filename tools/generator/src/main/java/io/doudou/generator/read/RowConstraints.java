@@ -4,6 +4,8 @@ import static io.doudou.release.StricterRule.CONSTRAINTS_OF_ROWS;
 
 import io.doudou.generator.model.Constraint;
 import io.doudou.generator.model.Limit;
+import io.doudou.generator.model.NestedConstraints;
+import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Table;
 import io.doudou.generator.model.TypeUse;
 import io.doudou.release.StricterRule;
@@ -64,6 +66,21 @@ record RowConstraints(ReaderContext context) {
             }
         }
         return size;
+    }
+
+    /** Warns of the constraints within a JSON column, which earlier defaults do not check. */
+    void nameUnchecked(TypeUse document, Service declarations, Site here) {
+        var rule = StricterRule.RULES_IN_STATEMENTS;
+        if (!rule.binds(context.options().defaults())
+                && context.problems().list().isEmpty()
+                && !context.problems().isUnresolved()
+                && NestedConstraints.existIn(document, declarations)) {
+            context.problems()
+                    .tolerate(
+                            here,
+                            "the DAO stores JSON that breaks the constraints of its records (it refuses that from %s %s on)"
+                                    .formatted(StricterRule.PROPERTY, rule.since()));
+        }
     }
 
     /** Warns of constraints on the record itself and on its own methods. */

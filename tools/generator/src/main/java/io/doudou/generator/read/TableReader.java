@@ -19,6 +19,7 @@ import io.doudou.release.StricterRule;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -55,6 +56,7 @@ public final class TableReader extends ModelReader {
 
     private final Set<String> constants = new HashSet<>();
     private final List<Method> jsonColumnMethods = new ArrayList<>();
+    private final Map<Site, TypeUse> documents = new LinkedHashMap<>();
     private final List<TypeElement> rows = new ArrayList<>();
     private final List<TableReader> ownedReaders = new ArrayList<>();
     private final Set<TypeElement> embedding = new HashSet<>();
@@ -165,13 +167,15 @@ public final class TableReader extends ModelReader {
         var tenant = tenants.stream().findFirst();
         addChildren(tenant.isPresent() ? self.with(tenant.get()) : self, parts, site);
         checkJsonClass(type, site);
+        var contract = contract(self.generated(), type, "", jsonColumnMethods, Set.of());
+        documents.forEach((here, use) -> constraints.nameUnchecked(use, contract, here));
         return new Table(
                 JavaNames.of(type),
                 self.table(),
                 comment(type),
                 parts,
                 tenant.map(it -> rules.of(type, it)).orElseGet(() -> rules.of(type)),
-                contract(self.generated(), type, "", jsonColumnMethods, Set.of()));
+                contract);
     }
 
     private void checkJsonClass(TypeElement type, Site site) {
@@ -349,6 +353,7 @@ public final class TableReader extends ModelReader {
         if (!use.value().type().isScalar()) {
             // The value is kept as JSON.
             var body = Parameter.body(name, use, here.origin());
+            documents.put(here, use);
             jsonColumnMethods.add(Method.taking(body, name, "", false, here.origin()));
         }
         var attributes = ColumnAttributes.of(field, overrides);

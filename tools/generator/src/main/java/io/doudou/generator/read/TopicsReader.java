@@ -31,6 +31,10 @@ public final class TopicsReader extends ModelReader {
     static final String TOPIC = "io.doudou.service.Topic";
     private static final String KEY = "io.doudou.service.Key";
 
+    /** Unrelated events have components with these names too. */
+    private static final Set<String> VAGUE_KEYS =
+            Set.of("id", "key", "name", "code", "number", "value");
+
     private static final String SIGNATURE_MESSAGE =
             "a topic method takes one record and returns nothing: write void placed(OrderPlaced"
                     + " event)";
@@ -112,16 +116,36 @@ public final class TopicsReader extends ModelReader {
                     "the other methods are topics: write @Topic(\"...\") or move it to an interface"
                             + " of its own");
         } else if (hasTopicSignature(method)) {
-            topics.add(
+            var topic =
                     new Topics.Topic(
                             method(method, here),
                             name.get(),
                             kind(method),
                             key(method, here),
-                            wrappedKey(method, here)));
+                            wrappedKey(method, here));
+            topics.stream()
+                    .filter(it -> !it.name().equals(topic.name()) && haveOneKey(it, topic))
+                    .findFirst()
+                    .ifPresent(other -> reportOvertaking(topic, other, here));
+            topics.add(topic);
         } else {
             reading.reportError(here, SIGNATURE_MESSAGE);
         }
+    }
+
+    private static boolean haveOneKey(Topics.Topic one, Topics.Topic other) {
+        return !one.key().isEmpty()
+                && one.key().equals(other.key())
+                && (!VAGUE_KEYS.contains(one.key())
+                        || one.event().use().type().equals(other.event().use().type()));
+    }
+
+    private void reportOvertaking(Topics.Topic topic, Topics.Topic other, Site here) {
+        reading.report(
+                StricterRule.CONSISTENT_EVENTS,
+                here,
+                "a key keeps the order only within a topic, so these events can overtake those of %s: write @Topic(value = \"%s\", kind = \"%s\"), or move the method to another interface if they may"
+                        .formatted(other.method().name(), other.name(), topic.method().name()));
     }
 
     private static String kind(ExecutableElement method) {

@@ -2,6 +2,7 @@ package io.doudou.generator.shape;
 
 import io.doudou.contract.Attribute;
 import io.doudou.contract.Block;
+import io.doudou.contract.Contract;
 import io.doudou.contract.Conversions;
 import io.doudou.contract.Location;
 import io.doudou.contract.Member;
@@ -22,6 +23,7 @@ import io.doudou.generator.model.TypeUse;
 import io.doudou.generator.model.Verb;
 import io.doudou.generator.model.Wire;
 import io.doudou.generator.model.Wrapper;
+import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
 
 import java.util.ArrayList;
@@ -40,6 +42,9 @@ public final class SectionReader {
 
     /** The contract file has larger and negative numbers of constants as an attribute. */
     private static final int CONSTANT_MAX = 10_000;
+
+    private static final ReleaseNumber ABSENT_EMBEDDED_SINCE =
+            ReleaseNumber.of("0.5.0").orElseThrow();
 
     private static final int OK = 200;
     private static final int CREATED = 201;
@@ -77,30 +82,34 @@ public final class SectionReader {
     }
 
     /** The sections of a table and of the tables of its children. */
-    public static List<Described> readWithChildren(Table table, String scope) {
+    public static List<Described> readWithChildren(Table table, String scope, Contract released) {
         var own =
                 new SectionReader(table.contract())
-                        .row(table, new Attributes().add(Attribute.ENCODING, scope).map());
-        return Stream.concat(Stream.of(own), childrenOf(table)).toList();
+                        .row(
+                                table,
+                                new Attributes().add(Attribute.ENCODING, scope).map(),
+                                released);
+        return Stream.concat(Stream.of(own), childrenOf(table, released)).toList();
     }
 
-    private static Stream<Described> childrenOf(Table owner) {
+    private static Stream<Described> childrenOf(Table owner, Contract released) {
         return owner.children().stream()
                 .flatMap(
                         list ->
                                 Stream.concat(
-                                        Stream.of(read(owner, list)), childrenOf(list.table())));
+                                        Stream.of(read(owner, list, released)),
+                                        childrenOf(list.table(), released)));
     }
 
     /** The section is named after the generated table, which exists as long as the list does. */
-    private static Described read(Table owner, Table.Children list) {
+    private static Described read(Table owner, Table.Children list, Contract released) {
         var contract = list.table().contract();
         var attributes =
                 new Attributes()
                         .add(Attribute.OWNER, owner.name())
                         .flag(Attribute.CASCADES, cascades(list));
         return new SectionReader(contract, contract.javaName().canonicalName() + "Table")
-                .row(list.table(), attributes.map());
+                .row(list.table(), attributes.map(), released);
     }
 
     private static boolean cascades(Table.Children list) {
@@ -109,8 +118,8 @@ public final class SectionReader {
                 .anyMatch(each -> SQL_CASCADE.matcher(each.options()).find());
     }
 
-    private Described row(Table table, Map<Attribute, String> attributes) {
-        var columns = table.columns().stream().map(each -> column(table, each)).toList();
+    private Described row(Table table, Map<Attribute, String> attributes, Contract released) {
+        var columns = table.columns().stream().map(each -> column(table, each, released)).toList();
         blocks.add(new Block(Block.Kind.ROW, table.name(), attributes, columns));
         return described(Section.Kind.TABLE, table.name());
     }
@@ -258,11 +267,11 @@ public final class SectionReader {
                 : topic.key();
     }
 
-    private Member column(Table table, Table.Column column) {
+    private Member column(Table table, Table.Column column, Contract released) {
         var sql = column.sql();
         var size = column.size();
         boolean isOptional =
-                column.is(Table.Trait.NULLABLE)
+                (column.is(Table.Trait.NULLABLE) && !staysRequired(column, released))
                         || column.is(Table.Trait.GENERATED)
                         || SQL_DEFAULT.matcher(sql.type() + " " + sql.options()).find();
         var attributes =
@@ -298,6 +307,24 @@ public final class SectionReader {
                         : ValueText.type(new TypeUse(column.use().type(), false, List.of())),
                 Member.NO_NUMBER,
                 attributes.map());
+    }
+
+    /**
+     * Before 0.5.0, the columns of a nullable embedded record were required. A project with such
+     * defaults keeps its file.
+     */
+    private boolean staysRequired(Table.Column column, Contract released) {
+        return !column.use().nullable()
+                && ABSENT_EMBEDDED_SINCE.isAfter(service.options().defaults())
+                && released.section(javaName).stream()
+                        .flatMap(it -> it.blocks().stream())
+                        .filter(it -> it.kind() == Block.Kind.ROW)
+                        .flatMap(it -> it.members().stream())
+                        .anyMatch(
+                                it ->
+                                        it.name().equals(column.name())
+                                                && !it.has(Attribute.OPTIONAL)
+                                                && !it.has(Attribute.REMOVED));
     }
 
     /** Another order of these constants would give the stored numbers another meaning. */

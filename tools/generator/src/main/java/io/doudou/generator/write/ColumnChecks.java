@@ -4,9 +4,12 @@ import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
 
 import io.doudou.generator.model.Limit;
+import io.doudou.generator.model.NestedConstraints;
+import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Table;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
+import io.doudou.release.StricterRule;
 
 import java.util.Arrays;
 import java.util.List;
@@ -18,6 +21,7 @@ final class ColumnChecks {
 
     private final Constants constants;
     private final LimitCode limits;
+    private final Service contract;
 
     ColumnChecks(Table table) {
         this.constants =
@@ -26,11 +30,17 @@ final class ColumnChecks {
                                 .map(Table.Column::constant)
                                 .collect(Collectors.toSet()));
         this.limits = new LimitCode(constants);
+        this.contract = table.contract();
     }
 
     CodeBlock of(Table.Column column) {
         var code = CodeBlock.builder();
         add(code, column.checked(), 0, condition -> condition);
+        if (StricterRule.RULES_IN_STATEMENTS.binds(contract.options().defaults())
+                && !column.use().value().type().isScalar()
+                && NestedConstraints.existIn(column.use(), contract)) {
+            code.add(".validated()");
+        }
         return code.build();
     }
 
