@@ -186,7 +186,9 @@ abstract class DaoContract {
         Tables.update(database, Parcel.class);
         var parcels = ParcelDao.of(database);
         var parcel = new Parcel(1, new Parcel.Content(7, List.of(Book.Genre.CRIME)));
-        parcels.insert(parcel);
+        assertThatExceptionOfType(ValueRefused.class).isThrownBy(() -> parcels.insert(parcel));
+        var content = DSL.val(parcel.content(), ParcelTable.PARCEL.CONTENT);
+        database.jooq().execute("insert into parcel (id, content) values (1, {0})", content);
         assertThat(parcels.get(1)).contains(parcel);
         if (dialect == Dialect.SQLITE) {
             database.jooq().execute("update parcel set content = replace(content, 'CRIME', 'ODE')");
