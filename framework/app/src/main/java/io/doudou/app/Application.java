@@ -503,7 +503,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     /** Returns the broker selected by {@code GDD_BROKER}, for generated publishers. */
     public Broker broker() {
         isBrokerRequested = true;
-        var broker = connections.lentBroker();
+        var broker = connections.lentBroker(wiring::notePublisher);
         return observers
                 .tracing()
                 .<Broker>map(

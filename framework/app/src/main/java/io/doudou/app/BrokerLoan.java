@@ -6,6 +6,8 @@ import io.doudou.option.Settings;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.function.Consumer;
+
 /** Begins {@link LentSettings} only in a program that asks for its broker. Thread-safe. */
 final class BrokerLoan implements AutoCloseable {
 
@@ -19,9 +21,9 @@ final class BrokerLoan implements AutoCloseable {
         this.settings = settings;
     }
 
-    synchronized Broker lendTo(Broker broker) {
+    synchronized Broker lendTo(Broker broker, Consumer<String> publishers) {
         if (lent == null && !isClosed) {
-            lent = new LentSettings(settings);
+            lent = new LentSettings(settings, publishers);
             return lent.lendTo(broker);
         }
         return broker;

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -133,9 +134,13 @@ record Connections(
         return chosenBroker.get();
     }
 
-    /** The broker, whose publishers now take the names of their topics from the settings. */
-    Broker lentBroker() {
-        return loan.lendTo(broker());
+    /**
+     * The broker, whose publishers now take the names of their topics from the settings.
+     *
+     * @param publishers gets the topic of each new publisher
+     */
+    Broker lentBroker(Consumer<String> publishers) {
+        return loan.lendTo(broker(), publishers);
     }
 
     /** The state of the background work of registry, broker and transport. */

@@ -2,14 +2,12 @@ package io.doudou.app;
 
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
+import io.doudou.system.RequiredOption;
 
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * Finds the settings that a program requires and lacks. Such an option refuses its empty default,
- * and accepts any word. One with a narrower rule, such as that for a URL, may be optional.
- */
+/** Finds the settings that a program requires and lacks. */
 final class RequiredSettings {
 
     private RequiredSettings() {}
@@ -19,19 +17,22 @@ final class RequiredSettings {
         var sentences = new ArrayList<String>();
         for (var option : options) {
             if (!settings.has(option)
-                    && "".equals(option.fallback())
-                    && !accepts(option, "")
-                    && accepts(option, "a")) {
+                    && RequiredOption.is(option.fallback(), text -> accepts(option, text))) {
                 sentences.add(option.key() + " is required, and not set");
             }
         }
         return sentences;
     }
 
-    @SuppressWarnings("unchecked") // Its default is a string.
-    private static boolean accepts(Option<?> option, String value) {
+    @SuppressWarnings("unchecked") // Its default is a string, or a list of them.
+    private static boolean accepts(Option<?> option, String text) {
+        var words = text.isEmpty() ? List.of() : List.of(text);
         try {
-            var _ = Settings.none().with((Option<String>) option, value);
+            var _ =
+                    Settings.none()
+                            .with(
+                                    (Option<Object>) option,
+                                    option.fallback() instanceof List ? words : text);
             return true;
         } catch (IllegalArgumentException refused) {
             return false;

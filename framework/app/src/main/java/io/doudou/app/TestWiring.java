@@ -65,10 +65,8 @@ final class TestWiring implements Neighbourhood {
 
     private static Settings with(Map<String, String> variables, Settings own) {
         var all = own;
-        for (var variable : variables.entrySet()) {
-            if (own.text(variable.getKey()).isEmpty()) {
-                all = all.with(Option.text(variable.getKey(), ""), variable.getValue());
-            }
+        for (var variable : Wiring.joined(variables, own).entrySet()) {
+            all = all.with(Option.text(variable.getKey(), ""), variable.getValue());
         }
         return all;
     }

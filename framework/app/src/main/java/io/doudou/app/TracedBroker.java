@@ -35,6 +35,7 @@ record TracedBroker(Tracing tracing, Optional<NodeRecorder> recorder, String nam
         if (recorder.isPresent()) {
             recorder.get().notePublisher(topic);
         }
+        PublisherAware.tell(broker, topic);
     }
 
     @Override

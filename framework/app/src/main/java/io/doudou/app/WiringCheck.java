@@ -23,9 +23,9 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Compares what a program really serves, calls and receives with what its system has wired it for.
- * It names each missing line of the contract in the log and in health, and stops nothing.
- * Thread-safe once it is configured.
+ * Compares what a program really serves, calls, publishes and receives with what its system has
+ * wired it for. It names each missing line of the contract in the log and in health, and stops
+ * nothing. Thread-safe once it is configured.
  */
 final class WiringCheck implements Feature {
 
@@ -79,6 +79,13 @@ final class WiringCheck implements Feature {
         var links = wired.get();
         if (links.isPresent() && !links.get().calls(service)) {
             report(Kind.CALLS.of(service));
+        }
+    }
+
+    void notePublisher(String topic) {
+        var links = wired.get();
+        if (links.isPresent() && !links.get().publishes(topic)) {
+            report(Kind.PUBLISHES.of(topic));
         }
     }
 

@@ -12,6 +12,7 @@ public interface PublisherAware {
 
     /** Tells a broker of a new publisher, if it wants to know. */
     static void tell(Broker broker, String topic) {
+        LentSettings.notePublisher(broker, topic);
         if (broker instanceof PublisherAware aware) {
             aware.notePublisher(topic);
         }

@@ -28,6 +28,11 @@ public final class MisspeltSettings {
                 .toList();
     }
 
+    /** One sentence for each name that is nearly one of the known keys. */
+    public static List<String> among(List<String> names, List<String> keys) {
+        return slips("", names.stream(), keys).toList();
+    }
+
     private static Stream<String> slips(String prefix, Stream<String> names, List<String> known) {
         return names.filter(name -> !known.contains(name))
                 .flatMap(

@@ -11,8 +11,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The services, calls and subscriptions for which a system has wired one program. The program
- * compares them with those that it really has.
+ * The services, calls, publishers and subscriptions for which a system has wired one program. The
+ * program compares them with those that it really has.
  *
  * @param entries those of {@link SystemOptions#WIRING}
  */
@@ -21,6 +21,7 @@ public record WiredLinks(Set<String> entries) {
     private static final String SERVES = "serves";
     private static final String PUBLIC = "public";
     private static final String CALLS = "calls";
+    private static final String PUBLISHES = "publishes";
     private static final String RECEIVES = "receives";
     private static final String ANY = "*";
 
@@ -28,6 +29,7 @@ public record WiredLinks(Set<String> entries) {
         var entries = new TreeSet<String>();
         program.services().forEach(it -> entries.add(entry(SERVES, it)));
         program.calls().forEach(it -> entries.add(entry(CALLS, it)));
+        program.events().published().forEach(it -> entries.add(entry(PUBLISHES, it)));
         program.events().received().forEach(it -> entries.add(entry(RECEIVES, it)));
         program.events().queues().forEach(it -> entries.add(entry(it)));
         if (!program.routes().isEmpty() || program.has(Trait.UNKNOWN_ROUTES)) {
@@ -38,6 +40,9 @@ public record WiredLinks(Set<String> entries) {
         }
         if (program.has(Trait.UNKNOWN_CALLS)) {
             entries.add(entry(CALLS, ANY));
+        }
+        if (program.has(Trait.UNKNOWN_TOPICS)) {
+            entries.add(entry(PUBLISHES, ANY));
         }
         if (program.has(Trait.UNKNOWN_QUEUES)) {
             entries.add(entry(RECEIVES, ANY));
@@ -61,6 +66,10 @@ public record WiredLinks(Set<String> entries) {
     /** A call of one of the program's own services needs no wiring. */
     public boolean calls(String service) {
         return has(CALLS, service) || entries.contains(entry(SERVES, service));
+    }
+
+    public boolean publishes(String topic) {
+        return has(PUBLISHES, topic);
     }
 
     public boolean receives(String topic, Optional<String> queue) {

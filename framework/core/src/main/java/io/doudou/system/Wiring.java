@@ -1,11 +1,13 @@
 package io.doudou.system;
 
+import io.doudou.option.Settings;
 import io.doudou.system.SystemProgram.Trait;
 
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +23,13 @@ public record Wiring(SystemModel model, SystemKeys keys) {
 
     /** The variable from which OpenTelemetry takes the names of service, version and node. */
     public static final String TRACE_NAMES = "OTEL_RESOURCE_ATTRIBUTES";
+
+    /** The lists to which the user's entries are added. */
+    public static final List<String> LISTS =
+            List.of(
+                    SystemOptions.CALLERS.key(),
+                    SystemOptions.QUEUES.key(),
+                    SystemOptions.SERVICES.key());
 
     /**
      * Where a program runs.
@@ -38,7 +47,10 @@ public record Wiring(SystemModel model, SystemKeys keys) {
             boolean hasConsoleLogin,
             Predicate<String> isChosen) {}
 
-    /** The variables of a program, without those that the user has set. */
+    /**
+     * The variables of a program, without those that the user has set, unless they are {@link
+     * #LISTS}.
+     */
     public Map<String, String> of(SystemProgram program, Place place) {
         var variables = ofRelations(List.of(program));
         variables.putAll(identityOf(program));
@@ -53,8 +65,36 @@ public record Wiring(SystemModel model, SystemKeys keys) {
                 "service.namespace=%s,service.name=%s,service.version=%s,service.instance.id=%s"
                         .formatted(model.name(), program.name(), place.version(), place.node()));
         variables.values().removeIf(String::isEmpty);
-        variables.keySet().removeIf(place.isChosen());
+        variables.keySet().removeIf(name -> !LISTS.contains(name) && place.isChosen().test(name));
         return variables;
+    }
+
+    /**
+     * The variables to put before the user's settings. Each list has the user's entries too; any
+     * other variable is left out if the user has set it.
+     */
+    public static Map<String, String> joined(Map<String, String> derived, Settings own) {
+        var variables = new TreeMap<>(derived);
+        variables.keySet().removeIf(name -> !LISTS.contains(name) && own.text(name).isPresent());
+        variables.replaceAll(
+                (name, value) -> own.text(name).map(it -> joined(name, value, it)).orElse(value));
+        return variables;
+    }
+
+    /** A key of the user's replaces the derived key of the same caller. */
+    private static String joined(String name, String derived, String own) {
+        var entries =
+                Stream.of(own.split(",")).map(String::strip).filter(it -> !it.isEmpty()).toList();
+        UnaryOperator<String> subject =
+                entry ->
+                        name.equals(SystemOptions.CALLERS.key())
+                                ? entry.replaceFirst(":.*", "")
+                                : entry;
+        var decided = entries.stream().map(subject).toList();
+        var rest =
+                Stream.of(derived.split(","))
+                        .filter(it -> !it.isEmpty() && !decided.contains(subject.apply(it)));
+        return Stream.concat(rest, entries.stream()).collect(Collectors.joining(","));
     }
 
     /**

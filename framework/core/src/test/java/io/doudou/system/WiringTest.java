@@ -66,6 +66,33 @@ class WiringTest {
     }
 
     @Test
+    void theEntriesOfTheUserAddToTheDerivedOnes() {
+        var place = new Wiring.Place("1", "node", List.of(), true, _ -> true);
+        var own =
+                Settings.none()
+                        .with(SystemOptions.CALLERS, " partner:KEY,")
+                        .with(SystemOptions.QUEUES, "placed=mail")
+                        .with(SystemOptions.SERVICES, "blog,orders")
+                        .with(SystemOptions.GATEWAY_KEY, "mine");
+
+        assertThat(Wiring.joined(wiring.of(orders, place), own))
+                .containsEntry(
+                        "GDD_SYSTEM_CALLERS",
+                        "shipping:" + wiring.keys().publicKey("shipping") + ",partner:KEY")
+                .containsEntry("GDD_SYSTEM_QUEUES", "placed=a%2Cb%3Dc,placed=mail");
+        assertThat(Wiring.joined(wiring.ofGateway(), own))
+                .isEqualTo(Map.of("GDD_SYSTEM_SERVICES", "gateway,shipping,blog,orders"));
+    }
+
+    @Test
+    void aKeyOfTheUserReplacesTheDerivedKeyOfThatCaller() {
+        var own = Settings.none().with(SystemOptions.CALLERS, "shipping:OLD,shipping:NEW");
+
+        assertThat(Wiring.joined(variables(wiring, orders), own))
+                .containsEntry("GDD_SYSTEM_CALLERS", "shipping:OLD,shipping:NEW");
+    }
+
+    @Test
     void storedKeysGiveTheSameSettings() {
         var first = variables(wiring, shipping);
         var other = new Wiring(model, new SystemKeys(Map.of()));

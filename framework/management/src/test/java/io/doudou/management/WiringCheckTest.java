@@ -4,6 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
 import io.doudou.broker.Listeners;
+import io.doudou.broker.Publisher;
+import io.doudou.codec.JsonCodec;
+import io.doudou.codec.JsonReader;
+import io.doudou.codec.JsonWriter;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -36,6 +40,7 @@ class WiringCheckTest {
             assertThat(get(app, "/health").body())
                     .contains(
                             "also calls late; also calls stock; also public depot",
+                            "also publishes packed",
                             "GET /item/{}",
                             "also receives sold mail; also serves depot java.lang.Runnable")
                     .doesNotContain("also calls partner", "GET /internal");
@@ -48,8 +53,8 @@ class WiringCheckTest {
     @ValueSource(
             strings = {
                 "",
-                "calls=stock,public,receives=sold,receives=sold=mail,serves=depot",
-                "calls=*,public,receives=*,serves=*"
+                "calls=stock,public,publishes=packed,receives=sold,receives=sold=mail,serves=depot",
+                "calls=*,public,publishes=*,receives=*,serves=*"
             })
     void aProgramThatIsWiredForAllOrIsInNoSystemReportsNothing(String wiring) throws Exception {
         try (var app = depot(wiring)) {
@@ -71,6 +76,11 @@ class WiringCheckTest {
                                 Path.of("no-such-folder")));
         app.client("stock");
         app.client("partner");
+        var _ =
+                Publisher.json(
+                        app.broker(),
+                        "packed",
+                        JsonCodec.of(JsonReader::string, JsonWriter::value));
         app.subscribe(Listeners.none().on("sold", _ -> {}).queue("mail"));
         var item = Route.of("Item", "GET", "/item/{id}", _ -> Response.noContent()).asPublic();
         var internal = Route.of("Internal", "GET", "/internal", _ -> Response.noContent());

@@ -61,7 +61,7 @@ final class Deploy implements Callable<Integer> {
             names = "--take-over",
             description =
                     "Also change objects of others, of another environment, or that were switched"
-                            + " by hand.")
+                            + " by hand, and bring back a replaced image.")
     private boolean takeOver;
 
     @Option(

@@ -4,8 +4,10 @@ import io.doudou.cli.change.Candidate;
 import io.doudou.cli.change.ClusterCheck;
 import io.doudou.cli.change.Report;
 import io.doudou.cli.change.Verdict;
+import io.doudou.cli.kube.Environment;
 import io.doudou.cli.kube.Kubectl;
 import io.doudou.cli.kube.PodTunnel;
+import io.doudou.cli.kube.Rendering;
 import io.doudou.cli.project.BuildTool;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Shell;
@@ -79,7 +81,15 @@ final class DeployGuard {
             if (pod.isEmpty()) {
                 return Optional.empty();
             }
-            var candidate = Candidate.of(new ServiceBuild(context).run());
+            var built = new ServiceBuild(context).run();
+            var environment = Environment.of(built.project().home(), context.environment());
+            if (Rendering.hasOtherContracts(environment, built)) {
+                context.terminal()
+                        .warning(
+                                "the image of %s has other contracts than this tree, so the check for breaks may miss some; deploy from the commit that was pushed"
+                                        .formatted(service));
+            }
+            var candidate = Candidate.of(built);
             try (var tunnel = PodTunnel.open(context.shell(), kubectl, service, pod.get())) {
                 return Optional.of(
                         ClusterCheck.run(

@@ -1,7 +1,6 @@
 package io.doudou.cli;
 
 import io.doudou.cli.kube.DeployedService;
-import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.SystemFolder;
 
 import picocli.CommandLine.Command;
@@ -36,7 +35,7 @@ final class SecretsCommand implements Callable<Integer> {
             names = "--rotate",
             description =
                     "Replace the key with which this service signs its calls, without a failed"
-                            + " call.")
+                            + " call. At the root: the keys of gateway and console.")
     private boolean rotate;
 
     @Option(
@@ -52,13 +51,12 @@ final class SecretsCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         SystemSettings.restore(context);
-        if (rotate) {
-            if (SystemFolder.isRoot(context.folder())) {
-                throw Failure.usageError(
-                        "--rotate is for one service; run the command in its folder");
-            }
-            announced(options.deployed(context))
-                    .rotateIdentity(context.ticker(), Duration.ofSeconds(timeoutSeconds));
+        var timeout = Duration.ofSeconds(timeoutSeconds);
+        if (rotate && SystemFolder.isRoot(context.folder())) {
+            announced(options.deployed(options.services(context).getFirst()))
+                    .rotateSharedKeys(context.ticker(), timeout);
+        } else if (rotate) {
+            announced(options.deployed(context)).rotateIdentity(context.ticker(), timeout);
         } else {
             new Deployments(context, options, Set.of(), false)
                     .checked()

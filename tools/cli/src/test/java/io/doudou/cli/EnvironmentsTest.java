@@ -2,6 +2,8 @@ package io.doudou.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.cli.kube.ControlPlane;
 import io.doudou.cli.kube.Kubelet;
 import io.doudou.cli.shell.Program;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +38,10 @@ class EnvironmentsTest {
     private static final String ONE_NODE =
             "patches: [{target: {kind: StatefulSet}, patch: '{kind: StatefulSet, metadata: {name:"
                     + " any}, spec: {replicas: 1}}'}]";
+
+    private static final String STEP_BACK = "which a deployment or --undo has replaced";
+
+    private static final String CONTRACT = "src/main/resources/doudou.contract";
 
     private static final Path OPERATOR =
             Path.of("src/test/resources/operator/kinds.yaml").toAbsolutePath();
@@ -84,10 +91,19 @@ class EnvironmentsTest {
                 case 0 -> place.rotate(clone);
                 case 1 -> undo(place, clone, service);
                 case 2, 3 -> place.apply(clone, service);
-                default -> place.succeeds(clone, service, "deploy");
+                default -> deploy(place, clone, service);
             }
             prod.verify();
             staging.verify();
+        }
+    }
+
+    /** An earlier commit may have an image that was replaced. */
+    private static void deploy(DepotNamespace place, Depot clone, String service) {
+        var run = place.run(clone, service, "deploy", _ -> true);
+        if (run.status() != 0) {
+            assertThat(run.output()).contains(STEP_BACK);
+            place.succeeds(clone, service, "deploy --take-over");
         }
     }
 
@@ -165,6 +181,112 @@ class EnvironmentsTest {
                 "[{patch: '{apiVersion: v1, kind: ConfigMap, metadata: {name: stock-live}, data:"
                         + " {STOCK_FAST: disabled}}'}]");
         assertThat(place.fails(clone, "stock", "deploy")).contains("STOCK_FAST is \"disabled\"");
+    }
+
+    @Test
+    void anImageThatWasReplacedDoesNotComeBackUnasked() {
+        var place = new DepotNamespace(cluster, kubelet, "behind", "prod");
+        place.succeeds(early, "stock", "deploy");
+        assertThat(place.succeeds(late, "stock", "deploy"))
+                .containsPattern("stock:calls@\\S+ replaces \\S+stock:early@");
+
+        assertThat(place.fails(early, "stock", "deploy")).contains(STEP_BACK);
+        assertThat(place.variable("stock", Kubelet.IMAGE)).contains(":calls@");
+
+        place.succeeds(late, "stock", "deploy --undo");
+        assertThat(place.fails(late, "stock", "deploy --replace-secret GDD_MANAGE_PASS"))
+                .contains(STEP_BACK);
+        assertThat(place.variable("stock", Kubelet.IMAGE)).contains(":early@");
+        assertThat(place.succeeds(early, "stock", "deploy")).contains("Nothing has changed");
+        // Release 0.5.0 stops at any other version than 1.
+        assertThat(secret(place, "doudou-history.stock", "history\\.json"))
+                .startsWith("{\"version\":2,");
+    }
+
+    private static String secret(DepotNamespace place, String name, String key) {
+        var value = place.kubectl("get secret %s -o jsonpath={.data.%s}".formatted(name, key));
+        return new String(Base64.getDecoder().decode(value.strip()), UTF_8);
+    }
+
+    @Test
+    void aNewServiceSurvivesAHotfixAndGoesWithItsQueueWhenItIsShutDown() throws IOException {
+        var grown = early.copyTo(folder.resolve("grown"));
+        grown.succeeds("", "", "svc init mail");
+        grown.succeeds("", "", "svc contract");
+        grown.edit("mail/" + CONTRACT, "\nend", "also receives sold mail\nalso calls stock$0");
+        grown.edit("stock/" + CONTRACT, "\nend", "also runs outbox\nalso publishes sold$0");
+        grown.succeeds("", "", "svc contract");
+        grown.push("prod", "mail", "grown");
+        var place = new DepotNamespace(cluster, kubelet, "grown", "prod");
+        assertThat(place.succeeds(grown, "stock", "deploy"))
+                .contains("the files of stock lack the entries of mail in GDD_SYSTEM_QUEUES");
+        assertThat(place.succeeds(grown, "stock", "deploy --dry-run"))
+                .contains("has other contracts than this tree");
+
+        grown.push("prod", "", "grown");
+        for (var service : List.of("stock", "mail", "gateway")) {
+            assertThat(place.succeeds(grown, service, "deploy"))
+                    .doesNotContain("the files of", "other contracts", "keeps running");
+        }
+        assertThat(place.variable("stock", "GDD_SYSTEM_QUEUES")).contains("sold=mail");
+        assertThat(place.fails(grown, "stock", "shutdown"))
+                .contains("stock is still called by mail");
+
+        assertThat(place.succeeds(early, "gateway", "deploy")).contains("mail keeps running");
+        assertThat(place.variable("gateway", "GDD_SYSTEM_SERVICES")).contains("mail");
+        assertThat(place.succeeds(early, "gateway", "deploy")).contains("Nothing has changed");
+
+        assertThat(place.succeeds(grown, "mail", "shutdown --yes")).doesNotContain("still called");
+        assertThat(place.succeeds(early, "gateway", "deploy")).doesNotContain("keeps running");
+        place.succeeds(late, "stock", "deploy");
+        assertThat(place.variable("gateway", "GDD_SYSTEM_SERVICES")).doesNotContain("mail");
+        assertThat(place.variable("stock", "GDD_SYSTEM_QUEUES")).isEmpty();
+        assertThat(place.kubectl("get sts,svc,cm,secret,netpol -o name")).doesNotContain("mail");
+    }
+
+    @Test
+    void keysThatWereMadeByHandAreDeployedAlsoTwoAtOnce() throws IOException {
+        var clone = late.copyTo(folder.resolve("own"));
+        var keys = new SystemKeys(Map.of());
+        var identity = "desk:" + keys.privateKey("old");
+        var callers = "desk:%s,desk:%s".formatted(keys.publicKey("old"), keys.publicKey("new"));
+        clone.append("desk/.env.prod", "GDD_SYSTEM_IDENTITY=" + identity);
+        clone.append("stock/.env.prod", "GDD_SYSTEM_CALLERS=" + callers);
+        clone.succeeds("prod", "", "svc render");
+        var place = new DepotNamespace(cluster, kubelet, "own", "prod");
+
+        assertThat(
+                        place.succeeds(clone, "stock", "deploy")
+                                + place.succeeds(clone, "desk", "deploy"))
+                .doesNotContain("the files of");
+
+        place.verify();
+        assertThat(place.variable("desk", "GDD_SYSTEM_IDENTITY")).isEqualTo(identity);
+        assertThat(place.variable("stock", "GDD_SYSTEM_CALLERS")).isEqualTo(callers);
+    }
+
+    @Test
+    void theKeysOfGatewayAndConsoleAreReplacedInAllPodsOrInNone() {
+        var place = new DepotNamespace(cluster, kubelet, "shared", "prod");
+        var services = List.of("stock", "desk");
+        services.forEach(it -> place.succeeds(late, it, "deploy"));
+        var keys = List.of("GDD_SYSTEM_GATEWAY_KEY", "GDD_MANAGE_KEY");
+        var old = keys.stream().map(it -> place.variable("stock", it)).toList();
+        assertThat(place.fails(late, "stock", "deploy --replace-secret GDD_MANAGE_KEY"))
+                .contains("svc secrets --rotate");
+        place.kubectl("delete secret doudou-system.depot.gateway");
+        assertThat(place.succeeds(late, "stock", "secrets")).contains("an old one may stay valid");
+
+        place.succeeds(late, "", "secrets --rotate");
+
+        for (var key : keys) {
+            assertThat(place.variable("stock", key))
+                    .isNotIn(old)
+                    .isEqualTo(place.variable("desk", key));
+        }
+        assertThat(place.succeeds(late, "stock", "deploy"))
+                .contains("Nothing has changed")
+                .doesNotContain("stay valid");
     }
 
     @Test

@@ -98,6 +98,12 @@ class RecordedWiringTest {
                 .extracting("queue")
                 .containsExactly("desk");
         assertThat(warningsOfATest()).isEmpty();
+        assertThat(succeeds("svc contract")).doesNotContain("withdraws nothing");
+
+        edit(contract("desk"), "never receives sold", "never receives slod");
+
+        assertThat(succeeds("svc contract"))
+                .contains("\"never receives slod mail\" withdraws nothing");
     }
 
     @Test

@@ -125,6 +125,28 @@ class RenderTest {
     }
 
     @Test
+    void aMisspeltNameAndTheAddressOfAServiceThatIsNotWiredAreNamed() throws IOException {
+        depot.append(
+                "stock/.env.prod",
+                "STOCK_FASST=false\n"
+                        + "DESK_PAGE=http://desk:6063/health\n"
+                        + "HELP_PAGE=https://desk.example.com");
+        depot.append("desk/.env.prod", "STOCK_PAGE=http://stock:6062/health");
+
+        assertThat(
+                        depot.succeeds("prod", "", "svc render")
+                                .lines()
+                                .filter(it -> it.contains("warning")))
+                .satisfiesExactly(
+                        it ->
+                                assertThat(it)
+                                        .endsWith(
+                                                "STOCK_FASST is not a setting; did you mean"
+                                                        + " STOCK_FAST?"),
+                        it -> assertThat(it).contains("DESK_PAGE").endsWith("also calls desk"));
+    }
+
+    @Test
     void aCloneWithoutTheProfileCannotChangeTheSettings() throws IOException {
         Files.delete(depot.root().resolve(".env.prod"));
 

@@ -7,6 +7,7 @@ import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Libraries;
 import io.doudou.cli.project.Service;
 import io.doudou.option.Option;
+import io.doudou.system.RequiredOption;
 
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
@@ -95,14 +96,14 @@ public final class DeclaredOptions implements AutoCloseable {
         return Set.copyOf(byKey.keySet());
     }
 
-    /**
-     * The keys of the project's own options that need a value, as the manual declares them: their
-     * rule refuses the empty default, and accepts any other word.
-     */
+    /** The keys of the project's own options that need a value. */
     List<String> required() {
         return own.stream()
-                .filter(it -> List.of("", List.of()).contains(property(it, "fallback")))
-                .filter(it -> mistake(it, "", "").isPresent() && mistake(it, "a", "").isEmpty())
+                .filter(
+                        it ->
+                                RequiredOption.is(
+                                        property(it, "fallback"),
+                                        text -> mistake(it, text, "").isEmpty()))
                 .map(it -> property(it, "key").toString())
                 .distinct()
                 .sorted()

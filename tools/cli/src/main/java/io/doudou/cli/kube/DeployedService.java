@@ -84,6 +84,9 @@ public final class DeployedService {
             throws InterruptedException {
         var plan = checkedPlan(request, false);
         var changes = secrets(request, plan.wanted(), plan.existing());
+        if (file.isRendered()) {
+            new ReleaseChange(plan).lines().forEach(terminal::line);
+        }
         var hasChanged =
                 new Reconciliation(plan, false, kubectl, terminal)
                         .run(
@@ -122,6 +125,9 @@ public final class DeployedService {
     /** Stops if the files are out of date, or have a wrong value. Needs no cluster. */
     public void check(Request request) {
         new DeploymentChecks(file, service, request, terminal).ofFiles();
+        if (file.isRendered()) {
+            request.system().ifPresent(it -> it.warningsOfFiles(file).forEach(terminal::warning));
+        }
     }
 
     /** Creates the Secrets and keys that the pods need and the cluster lacks, and nothing else. */
@@ -139,18 +145,25 @@ public final class DeployedService {
 
     /** Replaces the key with which the running service signs its calls. */
     public void rotateIdentity(Ticker ticker, Duration timeout) throws InterruptedException {
+        var rollout = new Rollout(kubectl, terminal, ticker, timeout);
+        new KeyRotation(runningMember(), kubectl, terminal, rollout).ofIdentity();
+    }
+
+    /** Replaces the keys of gateway and console in the running system of the service. */
+    public void rotateSharedKeys(Ticker ticker, Duration timeout) throws InterruptedException {
+        var rollout = new Rollout(kubectl, terminal, ticker, timeout);
+        new KeyRotation(runningMember(), kubectl, terminal, rollout).ofSharedKeys();
+    }
+
+    private SystemMember runningMember() {
         var live = kubectl.get(file.objects().stream().filter(KubeObject::isWorkload).toList());
         var _ = workloads(live);
-        var member =
-                SystemMember.of(live)
-                        .orElseThrow(
-                                () ->
-                                        new Failure(
-                                                "%s has no identity in a system; if it belongs to one, deploy it with this release first"
-                                                        .formatted(service)));
-        new IdentityRotation(
-                        member, kubectl, terminal, new Rollout(kubectl, terminal, ticker, timeout))
-                .run();
+        return SystemMember.of(live)
+                .orElseThrow(
+                        () ->
+                                new Failure(
+                                        "%s has no identity in a system; if it belongs to one, deploy it with this release first"
+                                                .formatted(service)));
     }
 
     private List<KubeObject> checkedObjects(Request request, boolean isDryRun) {
@@ -178,8 +191,22 @@ public final class DeployedService {
             plan.requireOwn();
             plan.requireNoInheritedEdits();
             requireNoSwitchedSettings(plan);
+            checkStepBack(plan, isDryRun);
         }
         return plan;
+    }
+
+    private void checkStepBack(Plan plan, boolean isDryRun) {
+        var stepBack = new ReleaseChange(plan).stepBack();
+        if (stepBack.isPresent() && file.isRendered() && !isDryRun) {
+            throw new Failure(
+                    stepBack.get(),
+                    List.of(
+                            "  Pull the latest commit. After --undo, revert the commit of the"
+                                    + " files, or push a fix.",
+                            "  If that image is to run again: doudou svc deploy --take-over"));
+        }
+        stepBack.ifPresent(terminal::warning);
     }
 
     /** Such a switch may be all that keeps a bad feature off. */
@@ -230,6 +257,7 @@ public final class DeployedService {
     private List<PodSecrets.Change> secrets(
             Request request, List<KubeObject> wanted, List<KubeObject> running) {
         var keys = StoredKeys.of(wanted, kubectl);
+        keys.ifPresent(it -> it.warnings(running).forEach(terminal::warning));
         var secrets =
                 new PodSecrets(
                         file,
@@ -381,6 +409,13 @@ public final class DeployedService {
                                 terminal.warning(
                                         Ownership.describe(it)
                                                 + " stays, because others own or use it"));
+        for (var workload : removable.stream().filter(KubeObject::isWorkload).toList()) {
+            var callers = RunningPrograms.beside(workload, kubectl).callersOf(workload);
+            if (!callers.isEmpty()) {
+                terminal.warning(
+                        "%s is still called by %s".formatted(service, String.join(", ", callers)));
+            }
+        }
         return removable.stream().map(KubeObject::toString).toList();
     }
 

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -100,10 +101,9 @@ public record DeployedSystem(
                                 PodSettings.MANAGE_ROLE)
                         .anyMatch(has),
                 name ->
-                        !WiredPods.LISTS.contains(name)
-                                && (manifest.provides(name)
-                                        || own.shipped().containsKey(name)
-                                        || own.isFromFile(name)));
+                        manifest.provides(name)
+                                || own.shipped().containsKey(name)
+                                || own.isFromFile(name));
     }
 
     private List<String> hostNames() {
@@ -246,6 +246,72 @@ public record DeployedSystem(
                         "a new queue of %s misses what %s publishes before it first subscribes; only an outbox with the broker http keeps events for it"
                                 .formatted(other.name(), program.name()));
             }
+        }
+        if (later.isEmpty()) {
+            live.stream()
+                    .filter(this::isUnknown)
+                    .map(DeployedSystem::warningOfUnknown)
+                    .forEach(warnings::add);
+        }
+        return warnings;
+    }
+
+    private boolean isUnknown(KubeObject workload) {
+        return SystemMember.of(List.of(workload))
+                .filter(it -> it.system().equals(model.name()))
+                .filter(it -> model.program(it.program()).isEmpty())
+                .isPresent();
+    }
+
+    private static String warningOfUnknown(KubeObject workload) {
+        return "%s keeps running, although this commit lacks it; to remove it, run doudou svc shutdown in its folder, at a commit that has it"
+                .formatted(workload.name());
+    }
+
+    /** One sentence for each other program that has changed since the files were rendered. */
+    List<String> warningsOfFiles(ManifestFile file) {
+        var warnings = new ArrayList<String>();
+        var command = Environment.at(file.path()).map(Environment::command).orElse("doudou svc");
+        for (var workload :
+                file.objects().stream()
+                        .filter(it -> it.isWorkload() && it.name().equals(name()))
+                        .toList()) {
+            model.programs().stream()
+                    .filter(it -> !it.equals(program))
+                    .flatMap(
+                            it ->
+                                    new DeployedSystem(model, it, homes)
+                                            .lack(program, workload).stream())
+                    .map(
+                            it ->
+                                    "the files of %s lack %s; run: %s render"
+                                            .formatted(name(), it, command))
+                    .forEach(warnings::add);
+        }
+        return warnings;
+    }
+
+    /** One sentence for each setting with the address of a program that no policy lets it reach. */
+    List<String> warningsOfAddresses(Map<String, String> settings) {
+        var warnings = new ArrayList<String>();
+        for (var other : model.programs()) {
+            if (other.has(Trait.GATEWAY) || mayReach(program, other) || isOpen(other)) {
+                continue;
+            }
+            var address =
+                    Pattern.compile(
+                            "https?://"
+                                    + Pattern.quote(nameOf(other))
+                                    + "(-headless)?(\\.[\\w-]+\\.svc[\\w.]*)?(?![\\w.-])");
+            var service = other.services().stream().sorted().findFirst().orElse(other.name());
+            settings.forEach(
+                    (key, value) -> {
+                        if (address.matcher(value).find()) {
+                            warnings.add(
+                                    "%s has the address of %s, whose policy does not admit %s; add to its doudou.contract: also calls %s"
+                                            .formatted(key, other.name(), program.name(), service));
+                        }
+                    });
         }
         return warnings;
     }

@@ -2,6 +2,7 @@ package io.doudou.cli.kube;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.system.Wiring;
 
 import java.util.List;
 import java.util.Map;
@@ -63,7 +64,7 @@ record DeploymentChecks(
     }
 
     private void requireLists(KubeObject rendered, KubeObject patched) {
-        for (var name : WiredPods.LISTS) {
+        for (var name : Wiring.LISTS) {
             if (!patched.variable(service, name).contains(rendered.variable(service, name))) {
                 throw new Failure(
                         "a patch replaces the system's own entries of %s; add yours in the profile"

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The record of a manifest's deployments. The cluster keeps it, so that each machine sees the same,
@@ -22,15 +23,24 @@ import java.util.stream.Collectors;
  * @param revisions the objects of the deployments that worked, oldest first
  * @param deployed the names of the disposable objects that deployments may have left
  * @param fingerprint that of the cluster after the last deployment; empty if that did not finish
+ * @param undone the images that had worked, and that an undo has left
  */
 record History(
         KubeObject secret,
         List<List<KubeObject>> revisions,
         List<KubeObject> deployed,
-        String fingerprint) {
+        String fingerprint,
+        List<String> undone) {
 
     private static final String KEY = "history.json";
     private static final int VERSION = 1;
+
+    /**
+     * The same content. Release 0.5.0 refuses it, and so cannot delete the policies by which a
+     * program of a system reaches others.
+     */
+    private static final int VERSION_OF_SYSTEM = 2;
+
     private static final int REVISIONS_MAX = 10;
 
     /** A Secret holds 1 MiB. */
@@ -40,7 +50,7 @@ record History(
         var name = KubeObject.named("v1", "Secret", "doudou-history." + owner);
         return name.findIn(kubectl.get(List.of(name)))
                 .map(History::of)
-                .orElseGet(() -> new History(name, List.of(), List.of(), ""));
+                .orElseGet(() -> new History(name, List.of(), List.of(), "", List.of()));
     }
 
     private static History of(KubeObject secret) {
@@ -49,7 +59,8 @@ record History(
                         .formatted(secret);
         try {
             var json = TreeParser.lenient().parse(secret.secretValue(KEY));
-            if (Kubectl.number(json.at("version")) != VERSION) {
+            var version = Kubectl.number(json.at("version"));
+            if (version != VERSION && version != VERSION_OF_SYSTEM) {
                 throw new Failure(unknown);
             }
             var revisions = json.at("revisions").elements().stream().map(KubeObject::in).toList();
@@ -57,7 +68,8 @@ record History(
                     secret,
                     revisions,
                     KubeObject.in(json.at("deployed")),
-                    json.at("fingerprint").text());
+                    json.at("fingerprint").text(),
+                    json.at("undone").elements().stream().map(Json::text).toList());
         } catch (MalformedJsonException damaged) {
             throw new Failure(unknown, damaged);
         }
@@ -83,12 +95,28 @@ record History(
         }
         var last = essence(lastWorking());
         var earlier = revisions.reversed().stream().dropWhile(it -> essence(it).equals(last));
-        return new History(secret, earlier.toList().reversed(), deployed, "");
+        var left =
+                Stream.concat(images(last).stream(), undone.stream())
+                        .distinct()
+                        .limit(REVISIONS_MAX);
+        return new History(secret, earlier.toList().reversed(), deployed, "", left.toList());
+    }
+
+    /** Whether an image has worked, and a later deployment or an undo has replaced it. */
+    boolean hasReplaced(String image) {
+        return !images(lastWorking()).contains(image)
+                && (undone.contains(image)
+                        || revisions.stream().anyMatch(it -> images(it).contains(image)));
+    }
+
+    private static List<String> images(List<KubeObject> objects) {
+        return objects.stream().filter(KubeObject::isWorkload).map(KubeObject::image).toList();
     }
 
     /** A copy in which each revision is changed. */
     History mapped(UnaryOperator<List<KubeObject>> change) {
-        return new History(secret, revisions.stream().map(change).toList(), deployed, fingerprint);
+        return new History(
+                secret, revisions.stream().map(change).toList(), deployed, fingerprint, undone);
     }
 
     /** A copy that knows of further objects of the service, and leaves some out. */
@@ -96,12 +124,12 @@ record History(
         var all = new ArrayList<>(deployed);
         more.stream().filter(it -> !it.isIn(deployed)).forEach(all::add);
         all.removeIf(it -> it.isIn(spared));
-        return new History(secret, revisions, all, fingerprint);
+        return new History(secret, revisions, all, fingerprint, undone);
     }
 
     /** Before a deployment changes these objects. */
     History begun(List<KubeObject> objects) {
-        return new History(secret, revisions, names(objects), "");
+        return new History(secret, revisions, names(objects), "", undone);
     }
 
     /**
@@ -119,7 +147,7 @@ record History(
             }
             all.add(objects);
         }
-        return new History(secret, all, names(objects), fingerprint(essence(live)));
+        return new History(secret, all, names(objects), fingerprint(essence(live)), undone);
     }
 
     /** An undo keeps the number of nodes and the live settings, so neither makes a revision. */
@@ -154,18 +182,24 @@ record History(
      * @throws Failure if another deployment has stored its history since this one was read
      */
     History save(Kubectl kubectl) {
+        var isOfSystem = revisions.stream().anyMatch(it -> SystemMember.of(it).isPresent());
         var bytes =
                 Json.object()
-                        .put("version", VERSION)
+                        .put("version", isOfSystem ? VERSION_OF_SYSTEM : VERSION)
                         .put("revisions", revisions.stream().map(KubeObject::list).toList())
                         .put("deployed", KubeObject.list(deployed))
                         .put("fingerprint", fingerprint)
+                        .put("undone", Json.texts(undone))
                         .compact()
                         .getBytes(UTF_8);
         if (revisions.size() > REVISIONS_MAX
                 || (bytes.length > BYTES_MAX && !revisions.isEmpty())) {
             return new History(
-                            secret, revisions.subList(1, revisions.size()), deployed, fingerprint)
+                            secret,
+                            revisions.subList(1, revisions.size()),
+                            deployed,
+                            fingerprint,
+                            undone)
                     .save(kubectl);
         }
         var changed =
@@ -177,6 +211,6 @@ record History(
                         .with(Json.of("doudou"), "metadata", "labels", PodSecrets.MANAGED_BY)
                         .with(Json.of(Base64.getEncoder().encodeToString(bytes)), "data", KEY);
         var stored = changed.findIn(kubectl.apply(List.of(changed))).orElse(changed);
-        return new History(stored, revisions, deployed, fingerprint);
+        return new History(stored, revisions, deployed, fingerprint, undone);
     }
 }

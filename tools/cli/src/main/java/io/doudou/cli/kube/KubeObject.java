@@ -105,6 +105,11 @@ record KubeObject(Json json) {
                 .orElse(Json.object());
     }
 
+    /** The image of the container that is named after a workload, or else of its first one. */
+    String image() {
+        return container(name()).at("image").text();
+    }
+
     KubeObject withContainer(String name, Json changed) {
         var own = container(name);
         var containers =

@@ -193,6 +193,11 @@ final class PodSecrets {
                     "the system makes this key, and the services that admit %s would not know yours; run: doudou svc secrets --rotate"
                             .formatted(service));
         }
+        if (!secret.has(key) && system.filter(it -> it.shares(key)).isPresent()) {
+            throw new Failure(
+                    "all services share %s, and the others would keep the old key; run at the root of the system: doudou svc secrets --rotate"
+                            .formatted(key));
+        }
         if (!secret.has(key) && (!manifest.importsSecret() || manifest.sets(key))) {
             throw new Failure(
                     "the pods do not take %s from the Secret %s; see %s"

@@ -30,7 +30,10 @@ final class Reconciliation {
         this.terminal = terminal;
         this.replicas = new Replicas(plan, kubectl);
         this.objects =
-                plan.toApply().stream().map(it -> replicas.chosen(it, keepsReplicas)).toList();
+                plan.toApply().stream()
+                        .map(it -> replicas.chosen(it, keepsReplicas))
+                        .map(it -> RunningPrograms.keptIn(it, plan.existing(), kubectl))
+                        .toList();
     }
 
     /**

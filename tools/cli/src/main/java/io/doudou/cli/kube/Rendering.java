@@ -2,13 +2,19 @@ package io.doudou.cli.kube;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.cli.edit.FileText;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Service;
 import io.doudou.codec.tree.Json;
+import io.doudou.contract.Contract;
+import io.doudou.option.MisspeltSettings;
 import io.doudou.option.Settings;
 import io.doudou.option.SettingsFiles;
 import io.doudou.system.SystemOptions;
+import io.doudou.system.Wiring;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,6 +37,7 @@ public final class Rendering {
     /** No registry has this domain, so a pod cannot get the image of a stranger. */
     static final String NO_REGISTRY = "not-pushed.invalid/";
 
+    private static final String CONTRACTS = "contracts of the image";
     private static final String SIGNING_KEYS = "GDD_LOGIN_SIGNING_KEYS";
 
     /** Addresses of this machine in the example of a new project, which pods do without. */
@@ -45,6 +52,7 @@ public final class Rendering {
     private final PodSettings fitted;
     private final Set<String> nonSecret;
     private final Set<String> live;
+    private final List<String> misspelt;
 
     /**
      * @param isOfAnother whether another program of the system declares a setting
@@ -64,6 +72,11 @@ public final class Rendering {
         try (var options = DeclaredOptions.of(program)) {
             this.nonSecret = options.nonSecret();
             this.live = options.live();
+            var unknown =
+                    settings.shipped().keySet().stream()
+                            .filter(it -> !options.names().contains(it))
+                            .filter(isOfAnother.negate());
+            this.misspelt = MisspeltSettings.among(unknown.toList(), List.copyOf(options.names()));
             var missing = missing(options);
             var secrets = missing.stream().filter(Predicate.not(this::isPlain)).toList();
             this.fitted = settings.fitted(unused(options, isOfAnother), Set.copyOf(secrets));
@@ -178,6 +191,8 @@ public final class Rendering {
     public List<String> warnings() {
         var warnings = new ArrayList<>(Manifests.warningsOfNewFile(fitted));
         warnings.addAll(settings.fileWarnings());
+        warnings.addAll(misspelt);
+        system.ifPresent(it -> warnings.addAll(it.warningsOfAddresses(ownValues())));
         var ignored = settings.ignored().stream().filter(settings::isChosen).toList();
         if (!ignored.isEmpty()) {
             warnings.add(
@@ -199,6 +214,13 @@ public final class Rendering {
         return warnings;
     }
 
+    /** A value at the root of a system may be meant for another program. */
+    private Map<String, String> ownValues() {
+        var values = new TreeMap<>(fitted.shipped());
+        values.keySet().removeIf(name -> settings.origin(name).startsWith("../"));
+        return values;
+    }
+
     /** The settings that only {@code .env} has. */
     public List<String> leftAtHome() {
         var names = settings.names();
@@ -218,7 +240,7 @@ public final class Rendering {
         var after = ContainerSettings.of(tree(NO_REGISTRY + service), service).texts();
         return Stream.concat(before.keySet().stream(), after.keySet().stream())
                 .filter(name -> !Objects.equals(before.get(name), after.get(name)))
-                .filter(name -> !WiredPods.LISTS.contains(name))
+                .filter(name -> !Wiring.LISTS.contains(name))
                 .filter(name -> !name.equals(SystemOptions.WIRING.key()))
                 .distinct()
                 .toList();
@@ -234,14 +256,17 @@ public final class Rendering {
     /** Writes the files for an image that was just built from the present classes. */
     public List<Manifests.Written> write(String image) {
         Manifests.requireValid(image);
-        return write(image, wiring());
+        return write(image, wiring(), contracts(program));
     }
 
     /** Writes the files, and keeps their image. */
     public List<Manifests.Written> write() {
         return isPushed()
-                ? write(image(), environment.fact("wiring of the image"))
-                : write(NO_REGISTRY + service, "");
+                ? write(
+                        image(),
+                        environment.fact("wiring of the image"),
+                        environment.fact(CONTRACTS))
+                : write(NO_REGISTRY + service, "", "");
     }
 
     /** A warning if {@link #write()} gives objects that do not fit their image. */
@@ -271,7 +296,29 @@ public final class Rendering {
         return system.map(it -> hash(it.ownFacts())).orElse("");
     }
 
-    private List<Manifests.Written> write(String image, String wiring) {
+    /** Whether the image of an environment is known to have other contracts than these classes. */
+    public static boolean hasOtherContracts(Environment environment, Service built) {
+        var pushed = environment.fact(CONTRACTS);
+        return !pushed.isEmpty() && !pushed.equals(contracts(built));
+    }
+
+    private static String contracts(Service built) {
+        return hash(
+                built.ownClasses().stream()
+                        .map(it -> it.resolve(Contract.FILE))
+                        .filter(Files::isRegularFile)
+                        .map(
+                                it ->
+                                        FileText.of(FileTree.read(it))
+                                                .text()
+                                                .lines()
+                                                .toList()
+                                                .toString())
+                        .sorted()
+                        .collect(Collectors.joining()));
+    }
+
+    private List<Manifests.Written> write(String image, String wiring, String contracts) {
         var tree = tree(image);
         var manifest =
                 new ManifestFile(environment.rendered(), tree.generatedObjects(), () -> tree);
@@ -285,6 +332,7 @@ public final class Rendering {
                 # profile: %s
                 # settings: %s
                 # wiring of the image: %s
+                # contracts of the image: %s
                 """
                         .formatted(
                                 service,
@@ -295,7 +343,8 @@ public final class Rendering {
                                                 .toList()),
                                 fingerprint(
                                         settings, new ManifestTree(body, environment.rendered())),
-                                wiring);
+                                wiring,
+                                contracts);
         var written = new ArrayList<Manifests.Written>();
         written.add(
                 Kustomizations.write(environment.rendered(), header.replace(" \n", "\n") + body));

@@ -15,8 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * The keys of a system in the cluster. One Secret keeps all, and no pod reads it. Each key is also
- * in a Secret of its own, for the pods that use it. Only an {@link IdentityRotation} replaces a
- * value.
+ * in a Secret of its own, for the pods that use it. Only a {@link KeyRotation} replaces a value.
  */
 final class StoredKeys {
 
@@ -63,6 +62,35 @@ final class StoredKeys {
     /** Whether the pods get their identity from the system. */
     boolean givesIdentity() {
         return isRead(member.privateKey());
+    }
+
+    /** Whether the pods get this key of gateway or console from the system. */
+    boolean shares(String setting) {
+        return WiredPods.SHARED.entrySet().stream()
+                .anyMatch(
+                        it -> it.getValue().equals(setting) && isRead(member.shared(it.getKey())));
+    }
+
+    /**
+     * One sentence for each shared key that was edited or deleted in only one of its two Secrets.
+     *
+     * @param running the objects of the service that the cluster has
+     */
+    List<String> warnings(List<KubeObject> running) {
+        var warnings = new ArrayList<String>();
+        WiredPods.SHARED.forEach(
+                (purpose, setting) -> {
+                    var name = member.shared(purpose);
+                    if (running.stream().anyMatch(it -> it.reads(name))
+                            && !read(name, kubectl)
+                                    .secretValue(setting)
+                                    .equals(stored.secretValue(purpose))) {
+                        warnings.add(
+                                "the key of the %s differs between the Secrets %s and %s, so an old one may stay valid; replace it at the root of the system: doudou svc secrets --rotate"
+                                        .formatted(purpose, name, member.allKeys()));
+                    }
+                });
+        return warnings;
     }
 
     /** Creates the Secrets that the cluster lacks. The one with all keys comes first. */

@@ -34,13 +34,6 @@ record WiredPods(SystemMember member, String service, Map<String, String> variab
                             "gateway",
                             SystemOptions.GATEWAY_KEY.key()));
 
-    /** The lists to which the user's entries are added. */
-    static final List<String> LISTS =
-            List.of(
-                    SystemOptions.CALLERS.key(),
-                    SystemOptions.QUEUES.key(),
-                    SystemOptions.SERVICES.key());
-
     /** The objects with wired workloads, and the ConfigMap that these need. */
     List<KubeObject> in(List<KubeObject> objects) {
         var wired = new ArrayList<>(objects);
@@ -65,7 +58,7 @@ record WiredPods(SystemMember member, String service, Map<String, String> variab
     }
 
     private List<String> lists() {
-        return LISTS.stream().filter(variables::containsKey).toList();
+        return Wiring.LISTS.stream().filter(variables::containsKey).toList();
     }
 
     private KubeObject wired(KubeObject workload) {

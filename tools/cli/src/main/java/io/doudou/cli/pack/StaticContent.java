@@ -52,6 +52,7 @@ public record StaticContent(Path source) {
                     var copy = target.resolve(root.relativize(file));
                     Files.createDirectories(copy.getParent());
                     Files.copy(file, copy);
+                    ContentTime.set(copy);
                 }
             }
         }

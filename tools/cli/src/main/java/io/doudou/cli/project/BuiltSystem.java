@@ -2,6 +2,7 @@ package io.doudou.cli.project;
 
 import io.doudou.cli.shell.Terminal;
 import io.doudou.contract.MovedRoute;
+import io.doudou.contract.WiringLine;
 import io.doudou.option.Settings;
 import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
@@ -12,6 +13,7 @@ import io.doudou.wiring.ProgramReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -152,6 +154,27 @@ public final class BuiltSystem {
             throw new Failure("a gateway could not route this system", model.conflicts());
         }
         model.gaps().forEach(terminal::warning);
+        repository.whole().programsBelow(folder.root()).forEach(it -> checkWithdrawn(it, terminal));
+    }
+
+    /** After a slip in such a line, the queue or the call that it means stays. */
+    private void checkWithdrawn(Module program, Terminal terminal) {
+        var withdrawn = new ArrayList<>(ModuleContract.released(program.folder()).wiring());
+        withdrawn.removeIf(it -> it.source() != WiringLine.Source.NEVER);
+        if (withdrawn.isEmpty()) {
+            return;
+        }
+        try {
+            var inCode = ProgramReader.linesInCode(classesOf(program));
+            withdrawn.removeIf(it -> inCode.contains(it.from(WiringLine.Source.CODE)));
+        } catch (IOException | UncheckedIOException | IllegalArgumentException broken) {
+            throw unreadable(program, broken);
+        }
+        for (var line : withdrawn) {
+            terminal.warning(
+                    "\"%s\" withdraws nothing that the code of %s has; correct or delete it in its doudou.contract"
+                            .formatted(line.text(), nameOf(program.folder())));
+        }
     }
 
     /**

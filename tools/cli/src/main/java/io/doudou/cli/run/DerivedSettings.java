@@ -9,7 +9,6 @@ import io.doudou.system.SystemModel;
 import io.doudou.system.Wiring;
 
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -96,13 +95,12 @@ final class DerivedSettings {
                                 it.model()
                                         .program(BuiltSystem.nameOf(service.home()))
                                         .map(program -> it.of(program, place)))
+                .map(it -> Wiring.joined(it, own))
                 .orElse(Map.of());
     }
 
     /** For the gateway that the command starts, with these settings of the user. */
     Map<String, String> ofGateway(Settings own) {
-        var variables = new HashMap<>(wiring.map(Wiring::ofGateway).orElse(Map.of()));
-        variables.keySet().removeIf(name -> own.text(name).isPresent());
-        return variables;
+        return Wiring.joined(wiring.map(Wiring::ofGateway).orElse(Map.of()), own);
     }
 }

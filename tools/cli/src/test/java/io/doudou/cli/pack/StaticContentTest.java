@@ -11,6 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The static files that go into the image of a gateway. */
 class StaticContentTest {
@@ -38,6 +41,18 @@ class StaticContentTest {
             assertThat(files.filter(Files::isRegularFile))
                     .containsExactly(copy.resolve("assets/app.js"));
         }
+    }
+
+    @Test
+    void onlyTheContentDecidesTheTimeOfACopySoThatImagesAreReproducible() throws IOException {
+        var times = new ArrayList<FileTime>();
+        for (var text : List.of("first", "other", "first")) {
+            FileTree.write(project.resolve("web/index.html"), text);
+            new StaticContent(project.resolve("web")).copyTo(project.resolve("copy"));
+            times.add(Files.getLastModifiedTime(project.resolve("copy/index.html")));
+        }
+
+        assertThat(times.getFirst()).isEqualTo(times.getLast()).isNotEqualTo(times.get(1));
     }
 
     @Test

@@ -10,15 +10,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/**
- * Replaces the key with which a program signs its calls, so that no call fails: the callees accept
- * both keys, the program uses the new one, and the callees drop the old one. Each step replaces
- * pods, and waits for them. The cluster records the new key, so another run completes one that was
- * interrupted.
- */
-record IdentityRotation(SystemMember member, Kubectl kubectl, Terminal terminal, Rollout rollout) {
+/** Replaces keys of a system in the cluster, and the pods that read them. */
+record KeyRotation(SystemMember member, Kubectl kubectl, Terminal terminal, Rollout rollout) {
 
-    void run() throws InterruptedException {
+    /**
+     * Replaces the key with which a program signs its calls, so that no call fails: the callees
+     * accept both keys, the program uses the new one, and the callees drop the old one. Each step
+     * replaces pods, and waits for them. The cluster records the new key, so another run completes
+     * one that was interrupted.
+     */
+    void ofIdentity() throws InterruptedException {
         var name = member.program();
         var entry = SystemKeys.entryOf(name);
         var stored = values(member.allKeys());
@@ -29,7 +30,7 @@ record IdentityRotation(SystemMember member, Kubectl kubectl, Terminal terminal,
         }
         var old = new SystemKeys(stored);
         requireOnePair(old);
-        requireNoCopies(old);
+        requireNoCopies(List.of(old.privateKey(name), old.publicKey(name)), name);
         var pending = "next." + entry;
         var next =
                 new SystemKeys(
@@ -52,6 +53,33 @@ record IdentityRotation(SystemMember member, Kubectl kubectl, Terminal terminal,
         publish(member.publicKeys(), name, accepted);
     }
 
+    /**
+     * Replaces the keys of gateway and console. A node accepts only one of each, but refuses no
+     * call for a wrong one. All are written first, so that each pod is replaced once.
+     */
+    void ofSharedKeys() throws InterruptedException {
+        var purposes =
+                WiredPods.SHARED.keySet().stream()
+                        .filter(it -> !values(member.shared(it)).isEmpty())
+                        .toList();
+        if (purposes.isEmpty()) {
+            throw new Failure("the system has made no key for its gateway or its console");
+        }
+        for (var purpose : purposes) {
+            requireNoCopies(List.copyOf(values(member.shared(purpose)).values()), "the " + purpose);
+        }
+        var next = new SystemKeys(Map.of());
+        for (var purpose : purposes) {
+            var setting = Objects.requireNonNull(WiredPods.SHARED.get(purpose));
+            write(member.allKeys(), purpose, next.secret(purpose));
+            write(member.shared(purpose), setting, next.secret(purpose));
+            terminal.line("The %s gets a new key.".formatted(purpose));
+        }
+        restartReaders(purposes.stream().map(member::shared).toList());
+        terminal.line(
+                "The old keys are refused. For the key of a service, run this in its folder.");
+    }
+
     /** With the wrong idea of the present key, the first step would drop it. */
     private void requireOnePair(SystemKeys old) {
         var accepted = String.join(",", values(member.publicKeys()).values());
@@ -63,8 +91,7 @@ record IdentityRotation(SystemMember member, Kubectl kubectl, Terminal terminal,
     }
 
     /** Pods of release 0.5.0 have copies, and a user may have made one. They would not change. */
-    private void requireNoCopies(SystemKeys old) {
-        var keys = List.of(old.privateKey(member.program()), old.publicKey(member.program()));
+    private void requireNoCopies(List<String> keys, String owner) {
         var workloads = kubectl.workloads();
         var sources = kubectl.get(SettingsStamp.sources(workloads));
         var copies =
@@ -84,7 +111,7 @@ record IdentityRotation(SystemMember member, Kubectl kubectl, Terminal terminal,
         if (!holders.isEmpty()) {
             throw new Failure(
                     "the pods of %s have a copy of the key of %s; take it out of their settings, or deploy them with this release"
-                            .formatted(String.join(", ", holders), member.program()));
+                            .formatted(String.join(", ", holders), owner));
         }
     }
 
@@ -119,7 +146,14 @@ record IdentityRotation(SystemMember member, Kubectl kubectl, Terminal terminal,
     /** Writes a value, and waits until every pod that reads it has started with it. */
     private void publish(String secret, String key, String value) throws InterruptedException {
         write(secret, key, value);
-        var readers = kubectl.workloads().stream().filter(it -> it.reads(secret)).toList();
+        restartReaders(List.of(secret));
+    }
+
+    private void restartReaders(List<String> secrets) throws InterruptedException {
+        var readers =
+                kubectl.workloads().stream()
+                        .filter(it -> secrets.stream().anyMatch(it::reads))
+                        .toList();
         for (var reader : SettingsStamp.stamped(readers, kubectl)) {
             var stamp =
                     new KubeObject(Json.object())
