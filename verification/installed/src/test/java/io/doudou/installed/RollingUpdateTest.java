@@ -167,10 +167,6 @@ class RollingUpdateTest {
                         "DB_USER=library",
                         "GDD_MANAGE_ENABLE=true",
                         "GDD_MANAGE_USER=ops",
-                        // A deployment keeps these keys of a system when its release changes.
-                        "GDD_SYSTEM_GATEWAY_KEY=" + OLD,
-                        "GDD_MANAGE_KEY=" + OLD,
-                        "GDD_SYSTEM_SERVICES=" + String.join(",", PackedLibrary.SERVICES),
                         "LIBRARY_KEY=" + LibraryVisitor.KEY));
         for (var program : List.of("catalog", "members", "loans", "gateway")) {
             var node = new LibraryNode(version.command(program), settings, nodes);
