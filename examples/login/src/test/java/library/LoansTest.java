@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.app.Application;
+import io.doudou.app.TestSystem;
 import io.doudou.call.Caller;
 import io.doudou.fault.Fault;
 import io.doudou.http.HttpOptions;
 import io.doudou.option.Settings;
+import io.doudou.security.LoginOptions;
 import io.doudou.testkit.TokenIssuer;
 
 import org.junit.jupiter.api.Test;
@@ -16,8 +18,6 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
-import java.nio.file.Path;
-import java.util.Map;
 
 class LoansTest {
 
@@ -47,11 +47,11 @@ class LoansTest {
     void aBearerTokenIdentifiesTheBorrower() throws Exception {
         // region: issuer
         try (var issuer = TokenIssuer.start();
-                var app = Application.with(settings(issuer));
+                var system = TestSystem.with(settings(issuer));
                 var http = HttpClient.newHttpClient()) {
-            app.serve(LoanServiceRoutes.of(new Loans())).start();
+            system.start(app -> app.serve(LoanServiceRoutes.of(new Loans())));
             var borrow =
-                    HttpRequest.newBuilder(URI.create(app.address() + "/loan"))
+                    HttpRequest.newBuilder(URI.create(system.address() + "/loan"))
                             .header("Authorization", "Bearer " + issuer.token("ada", "library"))
                             .header("Content-Type", "application/x-www-form-urlencoded")
                             .POST(HttpRequest.BodyPublishers.ofString("book=7"));
@@ -65,13 +65,9 @@ class LoansTest {
 
     // region: settings
     private static Settings settings(TokenIssuer issuer) {
-        var environment =
-                Map.of(
-                        "GDD_HOST", "127.0.0.1",
-                        "GDD_PORT", "0",
-                        "GDD_LOGIN_ISSUER", issuer.url(),
-                        "GDD_LOGIN_AUDIENCE", "library");
-        return Settings.load(new String[0], environment, Path.of(""));
+        return Settings.none()
+                .with(LoginOptions.ISSUER, issuer.url())
+                .with(LoginOptions.AUDIENCE, "library");
     }
     // endregion
 }

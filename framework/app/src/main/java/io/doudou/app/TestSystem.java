@@ -73,8 +73,9 @@ public final class TestSystem implements AutoCloseable, ServiceClients {
     public static TestSystem with(Settings settings) {
         if (settings.text(DATABASE).isPresent()) {
             throw new IllegalArgumentException(
-                    "GDD_DB_URL would give all services one database: remove it from the settings,"
-                            + " and call databases(server::newDatabase)");
+                    "GDD_DB_URL would give all services one database: begin with Settings.none(),"
+                            + " which does not read .env; for a server of your own, call"
+                            + " databases(server::newDatabase)");
         }
         // The first application only has the test's own clients.
         return new TestSystem(settings).open(() -> settings, _ -> {});
