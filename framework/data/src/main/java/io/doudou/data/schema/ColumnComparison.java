@@ -263,6 +263,7 @@ final class ColumnComparison {
             if (sides.wanted().column(old.name()).isPresent()) {
                 continue;
             }
+            warnOfSuccessors(old);
             if (old.isComputed()) {
                 sides.draft().keep("the computed column " + sides.table() + "." + old.name());
             } else if (sides.allows(Words.drop("column", old.name(), sides.table()) + hint(old))) {
@@ -271,6 +272,28 @@ final class ColumnComparison {
                 allowNull(old);
             }
         }
+    }
+
+    /** A column that becomes a list of children looks like a dropped column and a new table. */
+    private void warnOfSuccessors(ColumnDetails old) throws SQLException {
+        for (var table : sides.planning().tables()) {
+            var child = table.details();
+            if (mayReplace(child, old)
+                    && sides.planning().catalog().inspect(child.name()).isEmpty()) {
+                sides.draft()
+                        .warn(
+                                "the new table %s is empty; if it replaces %s.%s, copy the values with SQL before that column is dropped: see guides/relations.md"
+                                        .formatted(child.name(), sides.table(), old.name()));
+            }
+        }
+    }
+
+    /** Whether it refers to this table, and its name ends as the column's, plural or not. */
+    private boolean mayReplace(TableDetails child, ColumnDetails old) {
+        var name = Pattern.quote(old.name().replaceFirst("(?i)s$", ""));
+        return child.name().matches("(?i)(.*[._])?" + name + "s?")
+                && child.foreignKeys().stream()
+                        .anyMatch(key -> key.definition().table().equalsIgnoreCase(sides.table()));
     }
 
     private boolean needsValue(ColumnDetails column) {

@@ -69,10 +69,35 @@ class ProposalTest {
         }
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"H2", "SQLITE"})
+    void aColumnThatBecomesATableOfChildrenIsReportedOnce(Dialect dialect) throws SQLException {
+        var hero = record("hero", ID);
+        var owner = reference("hero_id", "hero", "id", "");
+        var powers = recordWith("hero_powers", owner, ID, "`hero_id`, `kind`: `LONG`");
+        var fans = recordWith("hero_fans", owner, ID, "`hero_id`, `kind`: `LONG`");
+        var records = List.of(hero, powers, fans);
+        try (var schema =
+                new TestSchema(
+                        dialect, "create table hero (id bigint primary key, powers varchar(99))")) {
+            for (boolean allowDrop : List.of(false, true)) {
+                assertThat(schema.planner(allowDrop, Map.of()).proposeMigration(records).warnings())
+                        .singleElement()
+                        .asString()
+                        .contains("hero_powers is empty", "replaces hero.powers");
+            }
+
+            schema.applySteps(hero, powers, fans);
+            assertThat(schema.planner(true, Map.of()).proposeMigration(records).warnings())
+                    .isEmpty();
+        }
+    }
+
     @Tag("system")
     @ParameterizedTest
     @EnumSource(names = {"MARIADB", "MYSQL", "POSTGRES"})
     void serversGetTheSameWarnings(Dialect dialect) throws SQLException {
+        aColumnThatBecomesATableOfChildrenIsReportedOnce(dialect);
         aMigrationWarnsOfARewriteAndTakesEveryTableToHaveRows(dialect);
         rowsWithARemovedConstantAreReported(dialect);
     }
