@@ -47,6 +47,10 @@ final class ExchangeTimeouts {
         this.lastReadNanos = beganNanos;
     }
 
+    long beganNanos() {
+        return beganNanos;
+    }
+
     /** Sets the timeout that a protocol plugin has read, which covers streams, too. */
     void setCallerTimeout(OptionalLong nanos) {
         callerTimeoutNanos = nanos;
@@ -68,6 +72,7 @@ final class ExchangeTimeouts {
     /** Gives the handler this much time from now on, in place of any earlier deadline. */
     void startDeadline(long nanos) {
         var now = clock.nanos();
+        lastReadNanos = now;
         deadlineNanos = now + nanos;
         watchIfNear(deadlineNanos, now);
     }
@@ -107,7 +112,7 @@ final class ExchangeTimeouts {
         return isWatched;
     }
 
-    /** Called when bytes of the body have arrived. */
+    /** Called when bytes of the body have arrived for a handler that runs. */
     void bodyArrived() {
         lastReadNanos = clock.nanos();
     }

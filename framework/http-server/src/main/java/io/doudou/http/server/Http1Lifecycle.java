@@ -151,7 +151,8 @@ final class Http1Lifecycle implements ServerLoop.Member {
 
     /** The head of a request is complete. */
     void begin(ServerExchange begun) {
-        enter(State.EXCHANGE);
+        state = State.EXCHANGE;
+        sinceNanos = begun.beganNanos();
         exchange = begun;
         writes.restart();
         persistence.requestBegan(begun.head(), sinceNanos);

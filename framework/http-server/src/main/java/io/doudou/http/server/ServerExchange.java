@@ -81,6 +81,11 @@ final class ServerExchange implements NearDeadlines.Watched {
         this.timeouts = new ExchangeTimeouts(parts.limits(), connection.clock(), this);
     }
 
+    /** Spares the connection a reading of the clock. */
+    long beganNanos() {
+        return timeouts.beganNanos();
+    }
+
     RequestHead head() {
         return request.head();
     }
@@ -163,7 +168,9 @@ final class ServerExchange implements NearDeadlines.Watched {
 
     /** The next {@code count} bytes of {@code in} are body, and are consumed. */
     void content(ByteBuf in, int count) {
-        timeouts.bodyArrived();
+        if (state != State.RECEIVING) {
+            timeouts.bodyArrived();
+        }
         try {
             body.add(in, count, state == State.RECEIVING);
         } catch (Fault refusal) {
