@@ -64,9 +64,16 @@ public final class Conditions {
             default ->
                     where instanceof org.jooq.True
                             || DSL.noCondition().getClass().isInstance(where)
+                            || isPlainTruth(where)
                             || isEmptyExample(where)
                             || excludesNoRows(where);
         };
+    }
+
+    /** Code that collects optional filters often begins with {@code 1 = 1}. */
+    private static boolean isPlainTruth(Condition where) {
+        return where.getClass().getSimpleName().equals("SQLCondition")
+                && where.toString().replaceAll("[\\s()]", "").matches("(?i)1=1|true");
     }
 
     /** Each text contains the empty one, and so does each list. */

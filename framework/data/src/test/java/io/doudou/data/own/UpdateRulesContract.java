@@ -169,6 +169,7 @@ abstract class UpdateRulesContract {
         var none = List.<Long>of();
         for (var empty :
                 List.of(
+                        DSL.condition("1=1"),
                         STOCK.ID.notIn(none),
                         DSL.not(STOCK.ID.in(none)),
                         DSL.row(STOCK.ID, STOCK.UNITS).notIn(List.of()),

@@ -9,7 +9,7 @@ import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger.Level;
 
-/** Decides who may read gRPC's description of a program that authenticates its callers. */
+/** Decides who may read a protocol's description of a program that authenticates its callers. */
 final class ReflectionAccess {
 
     private ReflectionAccess() {}
@@ -29,10 +29,9 @@ final class ReflectionAccess {
                         System.getLogger(ReflectionAccess.class.getName())
                                 .log(
                                         Level.WARNING,
-                                        "gRPC reflection describes all methods without"
-                                                + " authentication, which doudou.defaults 0.6.0"
-                                                + " prevents; raise the defaults, or set"
-                                                + " GDD_GRPC_REFLECTION=false");
+                                        "reflection describes all methods without authentication,"
+                                                + " which doudou.defaults 0.6.0 prevents; raise the"
+                                                + " defaults, or turn reflection off");
                     }
                     return route.handler().handle(request);
                 });

@@ -46,7 +46,7 @@ record Acceptance(Map<String, String> files) {
                 .filter(it -> !labels.contains(it.getKey().replaceFirst(":.*", "")))
                 .map(
                         it ->
-                                "%s in %s names %s, but the findings are: %s"
+                                "%s in %s names %s, which is none of the possible findings: %s"
                                         .formatted(
                                                 ShippedSettings.ACCEPT,
                                                 it.getValue(),

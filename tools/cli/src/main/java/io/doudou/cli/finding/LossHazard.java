@@ -38,8 +38,8 @@ enum LossHazard implements Hazard {
                     publishes && bypassesOutbox && broker.matches("memory|http"),
                     "The broker %s stores nothing, so a crash loses events that are published without an outbox."
                             .formatted(broker),
-                    "Publish through Outbox.of(database, app.broker()), or set GDD_BROKER to a"
-                            + " server.");
+                    "Publish through Outbox.of(database, app.broker()), or add a broker that stores"
+                            + " them, as with \"doudou add kafka\".");
         }
     },
 
