@@ -107,7 +107,10 @@ class RunDebugTest {
                     }, SubscriptionOptions.defaults().timeLimit(Duration.ofSeconds(1)));
                     var colour = app.settings().text("COLOUR").orElseThrow();
                     Shelves shelves = id -> database.transaction(Transaction.PLAIN.within(Duration.ofSeconds(1)), () -> {
-                        app.broker().publish("asked", Message.of("" + id));
+                        database.unchecked(() -> {
+                            app.broker().publish("asked", Message.of("" + id));
+                            return id;
+                        });
                         database.jdbc(it -> it.createStatement().execute("select 1"));
                         return colour + " " + id;
                     });
