@@ -43,7 +43,7 @@ class ShippedFindingsTest {
         var rendered = shop.read("deploy/prod/rendered.yaml");
         shop.append(".env.example", "DOUDOU_ACCEPT=open-methods,open-method");
         assertThat(shop.succeeds("prod", "", RENDER))
-                .contains("warning: DOUDOU_ACCEPT in .env.example names open-method, but")
+                .contains("warning: DOUDOU_ACCEPT in .env.example names open-method, which")
                 .doesNotContain("Findings");
         assertThat(shop.read("deploy/prod/rendered.yaml")).isEqualTo(rendered);
     }
