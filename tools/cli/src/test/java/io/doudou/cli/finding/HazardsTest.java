@@ -202,7 +202,7 @@ class HazardsTest {
         assertThat(prod.mistakes())
                 .singleElement()
                 .asString()
-                .startsWith("DOUDOU_ACCEPT in .env.example names cron-zones, but")
+                .startsWith("DOUDOU_ACCEPT in .env.example names cron-zones, which is none")
                 .contains(" cron-zone");
     }
 
