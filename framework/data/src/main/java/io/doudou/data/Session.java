@@ -37,6 +37,11 @@ final class Session {
 
     private static final int CAUSES_MAX = 10;
 
+    /**
+     * So many savepoints of a DAO's statements are left to the commit, for a round trip less each.
+     */
+    private static final int KEPT_SAVEPOINTS_MAX = 4;
+
     private final Connections connections;
     private final Transaction terms;
     private final ConnectionChanges changes;
@@ -70,6 +75,7 @@ final class Session {
     private int readOnlyParts;
     private int isolationLevel;
     private int implicitCommits;
+    private int keptSavepoints;
     private boolean isUsed;
     private boolean hasWritten;
     private boolean isReusable = true;
@@ -597,6 +603,10 @@ final class Session {
                 handOver();
             }
             if (savepoint == null || implicitCommits > implicitCommitsBefore) {
+                return;
+            }
+            if (isStatement && !dialect.isEmbedded() && keptSavepoints < KEPT_SAVEPOINTS_MAX) {
+                keptSavepoints++;
                 return;
             }
             try {

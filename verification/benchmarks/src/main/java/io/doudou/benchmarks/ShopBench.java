@@ -2,30 +2,40 @@ package io.doudou.benchmarks;
 
 import com.nimbusds.jose.JOSEException;
 
+import io.doudou.benchmarks.ShopLoad.Period;
+
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
 
 /**
  * Measures a whole order, from the gateway to {@code PAID}, in the shops that {@code
  * dev/pack-shops} has built. One shop runs at a time, on a PostgreSQL of its own with fsync and a
  * delay.
  *
- * @param warmUpMax ends the warm-up although the JIT compilers still work
+ * @param periodsMax ends the warm-up although the JIT compilers still work
  */
-record ShopBench(Report report, Duration warmUpMax, Map<String, Double> figures) {
+record ShopBench(Report report, int periodsMax, Map<String, Double> figures) {
 
     private static final Path PACKED =
             Path.of("verification/benchmarks/target/shops").toAbsolutePath();
     private static final List<String> PARTS =
-            List.of("http", "rabbitmq", "earlier", "spring", "receivers");
+            List.of("http", "rabbitmq", "spring", "receivers");
     private static final Duration DELAY = Duration.ofMillis(1);
     private static final Duration PERIOD = Duration.ofSeconds(15);
+    private static final Duration LONG_PERIOD = Duration.ofSeconds(30);
     private static final int UNPAID_MAX = 100;
+
+    /** Seven minutes. */
+    private static final int FIRST_PERIODS = 14;
+
+    /** A warm figure is the median of so many last periods. */
+    private static final int WARM_PERIODS = 3;
 
     /** The part of the machine's time at which the JIT compilers count as resting. */
     private static final double COMPILING_MAX = 0.05;
@@ -34,7 +44,7 @@ record ShopBench(Report report, Duration warmUpMax, Map<String, Double> figures)
         var bench =
                 new ShopBench(
                         new Report(),
-                        Duration.ofMinutes(arguments.contains("--quick") ? 4 : 20),
+                        arguments.contains("--quick") ? FIRST_PERIODS + 4 : 40,
                         new HashMap<>());
         try {
             for (var part : Parts.selected(arguments, PARTS)) {
@@ -51,7 +61,6 @@ record ShopBench(Report report, Duration warmUpMax, Map<String, Double> figures)
         var http = Map.of("GDD_BROKER", "http");
         switch (part) {
             case "http" -> measure(part, DoudouShop.packed(PACKED.resolve("current"), http));
-            case "earlier" -> measure(part, DoudouShop.packed(PACKED.resolve("earlier"), http));
             case "receivers" -> new WaitingReceivers(report, DELAY).measure();
             default -> {
                 try (var broker =
@@ -59,7 +68,7 @@ record ShopBench(Report report, Duration warmUpMax, Map<String, Double> figures)
                     measure(
                             part,
                             part.equals("spring")
-                                    ? trainedSpring(broker.address())
+                                    ? new SpringShop(broker.address())
                                     : DoudouShop.packed(
                                             PACKED.resolve("current"),
                                             Map.of(
@@ -72,38 +81,31 @@ record ShopBench(Report report, Duration warmUpMax, Map<String, Double> figures)
         }
     }
 
-    private SpringShop trainedSpring(String broker) throws IOException, JOSEException {
-        if (!RunningShop.SERVICES.stream().map(SpringShop::cache).allMatch(Files::exists)) {
-            report.progress("spring: trains its AOT caches");
-            try (var shop = new RunningShop(DELAY)) {
-                shop.start(new SpringShop(broker, true));
-                new ShopLoad(shop).atCapacity(PERIOD, UNPAID_MAX);
-                shop.awaitPayments();
-                for (var service : shop.services()) {
-                    service.process().destroy();
-                    Programs.awaitExit(service.process());
-                }
-            }
-        }
-        return new SpringShop(broker, false);
-    }
-
     private void measure(String name, RunningShop.Launch launch) throws IOException, JOSEException {
         try (var shop = new RunningShop(DELAY)) {
             shop.start(launch);
             var load = new ShopLoad(shop);
-            warmUp(name, load);
-            var full = load.atCapacity(PERIOD, UNPAID_MAX);
-            result(name + ".orders", full.perSecond());
-            result(name + ".cpu.ms", full.cpuMillis());
-            result(name + ".loaded.trips", full.roundTrips());
-            result(name + ".jit.percent", 100 * full.compiling());
+            var periods = untilWarm(name, load);
+            var warm = last(periods);
+            double rate = median(warm, Period::perSecond);
+            result(name + ".orders", rate);
+            result(
+                    name + ".first.orders",
+                    periods.stream()
+                            .limit(FIRST_PERIODS)
+                            .mapToDouble(Period::perSecond)
+                            .average()
+                            .orElseThrow());
+            for (var cost : warm.getFirst().costs().keySet()) {
+                result(name + "." + cost, median(warm, it -> it.costs().getOrDefault(cost, 0.0)));
+            }
+            result(name + ".jit.percent", 100 * median(warm, Period::compiling));
             result(
                     name + ".mb",
                     shop.services().stream().mapToDouble(ServerProcess::residentMb).sum());
             shop.awaitPayments();
             long firstId = load.lastId() + 1;
-            load.atRate(0.7 * full.perSecond(), PERIOD);
+            load.atRate(0.7 * rate, PERIOD);
             shop.awaitPayments();
             result(name + ".p99.ms", load.p99Millis(firstId));
             double idle = shop.idleRoundTrips();
@@ -114,21 +116,35 @@ record ShopBench(Report report, Duration warmUpMax, Map<String, Double> figures)
             if (name.equals("http")) {
                 measureGrowth(load);
             }
-            result(
-                    name + ".overload.ratio",
-                    load.atRate(3 * full.perSecond(), PERIOD).perSecond() / full.perSecond());
+            result(name + ".overload.ratio", load.atRate(3 * rate, PERIOD).perSecond() / rate);
         }
     }
 
-    private void warmUp(String name, ShopLoad load) throws IOException {
-        long end = System.nanoTime() + warmUpMax.toNanos();
-        for (double compiling = 1; compiling > COMPILING_MAX && System.nanoTime() - end < 0; ) {
-            var period = load.atCapacity(PERIOD, UNPAID_MAX);
-            compiling = period.compiling();
+    /** Loads the shop for its first minutes, and then until its JIT compilers rest. */
+    private List<Period> untilWarm(String name, ShopLoad load) throws IOException {
+        var periods = new ArrayList<Period>();
+        while (periods.size() < FIRST_PERIODS
+                || (periods.size() < periodsMax
+                        && median(last(periods), Period::compiling) > COMPILING_MAX)) {
+            var period = load.atCapacity(LONG_PERIOD, UNPAID_MAX);
+            periods.add(period);
             report.progress(
-                    "%s: %.0f orders a second, %.0f %% for the JIT"
-                            .formatted(name, period.perSecond(), 100 * compiling));
+                    "%s: %.0f orders a second, %.1f ms of CPU for each, %.0f %% for the JIT"
+                            .formatted(
+                                    name,
+                                    period.perSecond(),
+                                    period.cpuMillis(),
+                                    100 * period.compiling()));
         }
+        return periods;
+    }
+
+    private static List<Period> last(List<Period> periods) {
+        return periods.subList(periods.size() - WARM_PERIODS, periods.size());
+    }
+
+    private static double median(List<Period> periods, ToDoubleFunction<Period> figure) {
+        return periods.stream().mapToDouble(figure).sorted().toArray()[periods.size() / 2];
     }
 
     private void measureGrowth(ShopLoad load) throws IOException {
@@ -170,9 +186,10 @@ record ShopBench(Report report, Duration warmUpMax, Map<String, Double> figures)
     }
 
     private void compare() {
-        ratio("earlier.ratio", "http.orders", "earlier.orders");
         ratio("spring.ratio", "http.orders", "spring.orders");
         ratio("rabbitmq.spring.ratio", "rabbitmq.orders", "spring.orders");
+        ratio("first.spring.ratio", "http.first.orders", "spring.first.orders");
+        ratio("database.ratio", "http.database.cpu.ms", "spring.database.cpu.ms");
         ratio("memory.ratio", "http.mb", "spring.mb");
     }
 

@@ -40,11 +40,13 @@ final class ShopDatabase implements AutoCloseable {
                 "-l",
                 folder.resolve("log").toString(),
                 "-o",
-                "-p %s -k %s -h 127.0.0.1 -c track_commit_timestamp=on".formatted(port, folder));
+                "-p %s -k %s -h 127.0.0.1 -c track_commit_timestamp=on -c shared_preload_libraries=pg_stat_statements"
+                        .formatted(port, folder));
         this.proxy = new RoundTrips(port, delay);
         try (var server = session("postgres")) {
             Stream.of("catalog", "orders", "payments")
                     .forEach(it -> server.run("create database " + it));
+            server.run("create extension pg_stat_statements");
         }
     }
 
@@ -85,6 +87,21 @@ final class ShopDatabase implements AutoCloseable {
 
     long roundTrips() {
         return proxy.count();
+    }
+
+    /** The server, which has a child for each connection. */
+    ProcessHandle process() throws IOException {
+        var pid = Files.readAllLines(folder.resolve("data/postmaster.pid")).getFirst();
+        return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
+    }
+
+    /** How many statements have used the tables of an outbox, or have set its limits. */
+    double outboxStatements() throws IOException {
+        try (var server = session("postgres")) {
+            return server.number(
+                    "select coalesce(sum(calls), 0) from pg_stat_statements where query ~ 'outbox|^"
+                            + " *select set_config'");
+        }
     }
 
     /** Opens a connection beside the proxy. */

@@ -2,11 +2,9 @@ package io.doudou.benchmarks;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Executors;
@@ -23,16 +21,28 @@ record ShopLoad(RunningShop shop) {
     private static final int CUSTOMERS = 16;
     private static final int CONNECTIONS_MAX = 400;
     private static final Duration TIMEOUT = Duration.ofSeconds(3);
-    private static final double MILLIS_PER_TICK = 10;
 
     /**
      * One period of load.
      *
      * @param perSecond the orders that became {@code PAID} in it
-     * @param cpuMillis for each, of all processes but this one
-     * @param compiling the part of the JIT compilers in the machine's time
+     * @param costs the {@link ShopCosts} of each
      */
-    record Period(double perSecond, double cpuMillis, double roundTrips, double compiling) {}
+    record Period(double perSecond, Map<String, Double> costs) {
+
+        /** For each order, of all processes but this one. */
+        double cpuMillis() {
+            return costs.getOrDefault(ShopCosts.CPU, 0.0);
+        }
+
+        /** The part of the JIT compilers in the machine's time. */
+        double compiling() {
+            return costs.getOrDefault(ShopCosts.COMPILING, 0.0)
+                    * perSecond
+                    / 1000
+                    / Runtime.getRuntime().availableProcessors();
+        }
+    }
 
     /** Orders as fast as they are paid, with up to this many unpaid ones. */
     Period atCapacity(Duration time, int unpaidMax) throws IOException {
@@ -158,40 +168,11 @@ record ShopLoad(RunningShop shop) {
         var paid =
                 "select count(*) from t_order where id >= %s and state = 'PAID'".formatted(firstId);
         double paidBefore = shop.orders().number(paid);
-        long roundTrips = shop.database().roundTrips();
-        double cpu = cpuMillisOfOthers();
-        var threads = threads();
+        var before = ShopCosts.of(shop);
         long start = System.nanoTime();
         load.run();
         double seconds = (System.nanoTime() - start) / 1e9;
         double orders = Math.max(1, shop.orders().number(paid) - paidBefore);
-        double compiling =
-                threads().since(threads).compiling()
-                        / 1e9
-                        / Runtime.getRuntime().availableProcessors();
-        return new Period(
-                orders / seconds,
-                (cpuMillisOfOthers() - cpu) / orders,
-                (shop.database().roundTrips() - roundTrips) / orders,
-                compiling / seconds);
-    }
-
-    private ThreadTimes threads() throws IOException {
-        var all = new HashMap<String, Long>();
-        for (var service : shop.services()) {
-            all.putAll(ThreadTimes.of(service.pid()).nanos());
-        }
-        return new ThreadTimes(all);
-    }
-
-    /**
-     * The database has a process for each connection, so this counts the whole machine's user and
-     * system time.
-     */
-    private static double cpuMillisOfOthers() throws IOException {
-        var ticks = Files.readAllLines(Path.of("/proc/stat")).getFirst().split(" +", -1);
-        return IntStream.of(1, 2, 3).mapToLong(i -> Long.parseLong(ticks[i])).sum()
-                        * MILLIS_PER_TICK
-                - ProcessHandle.current().info().totalCpuDuration().orElseThrow().toMillis();
+        return new Period(orders / seconds, ShopCosts.of(shop).since(before, orders));
     }
 }

@@ -1,7 +1,6 @@
 package io.doudou.benchmarks;
 
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
@@ -9,26 +8,20 @@ import java.util.Map;
  * Starts the shop in {@code frameworks/spring-shop} behind Spring Cloud Gateway.
  *
  * @param broker the host and port of RabbitMQ
- * @param isTraining whether the programs write their AOT caches when they end, or use them
  */
-record SpringShop(String broker, boolean isTraining) implements RunningShop.Launch {
+record SpringShop(String broker) implements RunningShop.Launch {
 
     private static final Path PEERS =
             Path.of("verification/benchmarks/frameworks").toAbsolutePath();
 
-    static Path cache(String service) {
-        return PEERS.resolve("spring-shop/target", service + ".aot");
-    }
-
     @Override
     public List<String> command(String service) {
-        var jvm = new ArrayList<>(ServerProcess.JVM);
-        jvm.add((isTraining ? "-XX:AOTCacheOutput=" : "-XX:AOTCache=") + cache(service));
         var jar =
                 service.equals("gateway")
                         ? "spring-gateway/target/gateway.jar"
                         : "spring-shop/target/shop.jar";
-        return ServerProcess.java(jvm, List.of("-jar", PEERS.resolve(jar).toString()));
+        return ServerProcess.java(
+                ServerProcess.JVM, List.of("-jar", PEERS.resolve(jar).toString()));
     }
 
     @Override

@@ -346,6 +346,7 @@ final class Dispatcher implements AutoCloseable {
         boolean hasOthers = moveQuickly();
         while (hasOthers && rounds.hasNext() && !closed) {
             renewLeases();
+            var pace = Pace.beginStep();
             var attempts = timer.time(() -> rounds.next(room(), takeWakeUp()));
             boolean isSomeDelivered = attempts.stream().anyMatch(Attempt::isDelivered);
             hasFailed |= !attempts.stream().allMatch(Attempt::isDelivered);
@@ -353,6 +354,8 @@ final class Dispatcher implements AutoCloseable {
             if (isOrdinaryBacklog(attempts)) {
                 attempts.forEach(it -> publishedNanos.put(it.event().topic(), ticker.nanos()));
                 hasOthers = moveQuickly();
+            } else if (rounds.hasCaughtUp()) {
+                pace.rest(attempts.size());
             }
         }
         return hasFailed;
@@ -377,6 +380,7 @@ final class Dispatcher implements AutoCloseable {
                     publishedNanos.keySet().stream()
                             .filter(it -> !earlierNodes.mayPublish(it))
                             .toList();
+            var pace = Pace.beginStep();
             var result =
                     fanOut.flatMap(
                             it -> timer.time(() -> it.moveQuickly(topics, table.searched())));
@@ -384,6 +388,7 @@ final class Dispatcher implements AutoCloseable {
                 return true;
             }
             if (!result.get().mayHaveMore()) {
+                pace.rest(result.get().moved());
                 break;
             }
         }

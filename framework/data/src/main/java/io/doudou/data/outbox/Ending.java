@@ -5,6 +5,11 @@ import io.doudou.broker.DirectDelivery.Verdict;
 /** How the attempt of a claimed delivery has ended. */
 sealed interface Ending {
 
+    /** Whether no member took the event to its end, so that the next would fare no better. */
+    default boolean showsAbsence() {
+        return this instanceof Refused || this instanceof Unanswered;
+    }
+
     /** A member has made the attempt. */
     record Judged(Verdict verdict) implements Ending {}
 

@@ -42,6 +42,10 @@ final class Loop {
         signal.raise();
     }
 
+    void wakeWithin(Duration max) {
+        signal.raiseWithin(max);
+    }
+
     /** Lets no further step begin. */
     void stop() {
         isStopped = true;

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -62,8 +61,7 @@ final class QueueWorker {
     private final StepTimer timer;
     private final Optional<QuickStep> quickStep;
 
-    private final Map<PendingDelivery, Running> running = new ConcurrentHashMap<>();
-    private final Map<PendingDelivery, Ending> ended = new ConcurrentHashMap<>();
+    private final ClaimedDeliveries claims;
     private final AtomicLong wakeUps = new AtomicLong();
 
     /** The last wake-up after which there was nothing to do. */
@@ -82,12 +80,20 @@ final class QueueWorker {
     /** Whether the last quick step has left work to a careful one. */
     private boolean needsCare;
 
-    /** An attempt, and the id of the member that makes it. */
-    private record Running(Thread thread, AtomicReference<String> member) {}
+    /**
+     * What a step has claimed.
+     *
+     * @param nextDue that of the next event, if there was room for more
+     * @param isDrained whether no further event is due
+     */
+    private record Claim(
+            List<PendingDelivery> deliveries, Optional<Instant> nextDue, boolean isDrained) {
+        static final Claim NONE = only(List.of());
 
-    /** What a step has claimed, and when the next event is due if it had room for more. */
-    private record Claim(List<PendingDelivery> deliveries, Optional<Instant> nextDue) {
-        static final Claim NONE = new Claim(List.of(), Optional.empty());
+        /** There was no room for more. */
+        static Claim only(List<PendingDelivery> deliveries) {
+            return new Claim(deliveries, Optional.empty(), false);
+        }
     }
 
     QueueWorker(
@@ -103,6 +109,7 @@ final class QueueWorker {
         this.quickStep = table.sql().script().map(it -> QuickStep.of(it, table.queue()));
         this.timer = new StepTimer(ticker);
         this.loop = new Loop(workers, "outbox-queue", table.sql().database(), this::timedStep);
+        this.claims = new ClaimedDeliveries(this::attempt, loop);
     }
 
     void start() {
@@ -129,7 +136,7 @@ final class QueueWorker {
         if (isDue) {
             wake();
         }
-        return !isDue && !isClaiming && running.isEmpty();
+        return !isDue && !isClaiming && claims.isEmpty();
     }
 
     Endings endings() {
@@ -146,7 +153,7 @@ final class QueueWorker {
         try {
             return timer.time(
                     () ->
-                            running.isEmpty()
+                            claims.isEmpty()
                                     ? step()
                                     : Housekeeping.withReserve(table.sql().database(), this::step));
         } finally {
@@ -156,22 +163,27 @@ final class QueueWorker {
 
     private Duration step() {
         long wakeUp = wakeUps.get();
-        var over = new HashMap<>(ended);
+        var held = claims.snapshot();
         var now = ticker.now();
-        if (over.values().stream().anyMatch(QueueWorker::isAbsence)) {
+        if (held.over().values().stream().anyMatch(Ending::showsAbsence)) {
             pausedUntil = now.plus(ABSENCE_PAUSE);
         }
-        noteLeft(over, now);
+        noteLeft(held.over(), now);
         int capacity = isClosing || now.isBefore(pausedUntil) ? 0 : capacity();
-        var claim = capacity == 0 && running.isEmpty() ? Claim.NONE : change(over, capacity, now);
-        running.keySet().removeAll(over.keySet());
-        ended.keySet().removeAll(over.keySet());
-        claim.deliveries().forEach(this::begin);
-        if (running.isEmpty() && (!needsCare || capacity == 0)) {
+        var claim = capacity == 0 && claims.isEmpty() ? Claim.NONE : change(held, capacity, now);
+        claims.update(held.over().keySet(), claim.deliveries(), capacity, claim.isDrained());
+        if (claims.isEmpty() && (!needsCare || capacity == 0)) {
             idleAfter = wakeUp;
         }
-        var poll = now.plus(capacity == 0 ? ABSENCE_PAUSE : POLL_INTERVAL);
+        var poll = now.plus(pause(capacity));
         return Duration.between(now, claim.nextDue().filter(poll::isAfter).orElse(poll));
+    }
+
+    private Duration pause(int capacity) {
+        if (capacity == 0) {
+            return ABSENCE_PAUSE;
+        }
+        return claims.hasWaiting() ? ClaimedDeliveries.WAIT_MAX : POLL_INTERVAL;
     }
 
     private void noteLeft(Map<PendingDelivery, Ending> over, Instant now) {
@@ -197,28 +209,26 @@ final class QueueWorker {
         return verdict;
     }
 
-    private static boolean isAbsence(Ending ending) {
-        return ending instanceof Ending.Refused || ending instanceof Ending.Unanswered;
-    }
-
     /** A registry that fails must not keep the running attempts from being recorded. */
     private int capacity() {
         try {
             return Math.min(members.capacity(), RUNNING_MAX);
         } catch (RuntimeException failure) {
-            if (running.isEmpty() && !isClosing) {
+            if (claims.isEmpty() && !isClosing) {
                 throw failure;
             }
             return 0;
         }
     }
 
-    private Claim change(Map<PendingDelivery, Ending> over, int capacity, Instant now) {
-        var others = running.keySet().stream().filter(each -> !over.containsKey(each)).toList();
+    private Claim change(ClaimedDeliveries.Snapshot held, int capacity, Instant now) {
+        var over = held.over();
+        var others = held.others();
+        int room = capacity == 0 ? 0 : Math.max(0, capacity + held.ahead() - others.size());
         var step = quickStep.filter(it -> it.script().isUsable() && isOrdinary(over, others, now));
         return step.isPresent()
-                ? changeQuickly(step.get(), over.keySet(), others, capacity, now)
-                : changeCarefully(over, others, capacity, now);
+                ? changeQuickly(step.get(), over.keySet(), others, room, now)
+                : changeCarefully(over, others, room, now);
     }
 
     private boolean isOrdinary(
@@ -236,9 +246,8 @@ final class QueueWorker {
             QuickStep step,
             Set<PendingDelivery> handled,
             List<PendingDelivery> others,
-            int capacity,
+            int room,
             Instant now) {
-        int room = Math.max(0, capacity - others.size());
         var result = step.run(handled, room, UNANSWERED_SUSPECT, now, now.plus(LEASE));
         endings.countHandled(handled.size());
         if (others.isEmpty()) {
@@ -247,13 +256,15 @@ final class QueueWorker {
         needsCare =
                 !result.isComplete()
                         || (room > 0 && result.claimed().isEmpty() && !now.isBefore(repairAt));
-        return new Claim(result.claimed(), needsCare ? Optional.of(now) : result.nextDue());
+        return needsCare
+                ? new Claim(result.claimed(), Optional.of(now), false)
+                : new Claim(result.claimed(), result.nextDue(), result.claimed().size() < room);
     }
 
     private Claim changeCarefully(
             Map<PendingDelivery, Ending> over,
             List<PendingDelivery> others,
-            int capacity,
+            int room,
             Instant now) {
         needsCare = false;
         var isRenewing = !now.isBefore(renewAt);
@@ -269,7 +280,7 @@ final class QueueWorker {
                                         table.renew(others, now.plus(LEASE));
                                         others.forEach(this::noteMember);
                                     }
-                                    return claim(others, capacity - others.size(), now);
+                                    return claim(others, room, now);
                                 });
         if (isRenewing) {
             renewAt = now.plus(POLL_INTERVAL);
@@ -286,10 +297,10 @@ final class QueueWorker {
 
     /** A member in another process goes on with its attempt when this process ends. */
     private void noteMember(PendingDelivery delivery) {
-        Optional.ofNullable(running.get(delivery))
-                .map(attempt -> attempt.member().get())
-                .filter(member -> !member.isEmpty())
-                .ifPresent(member -> table.noteMember(delivery, member));
+        var member = claims.member(delivery);
+        if (!member.isEmpty()) {
+            table.noteMember(delivery, member);
+        }
     }
 
     private Claim claim(List<PendingDelivery> others, int room, Instant now) {
@@ -302,17 +313,17 @@ final class QueueWorker {
         long bytes = others.stream().mapToLong(PendingDelivery::bytes).sum();
         for (var delivery : due) {
             if (bytes >= RUNNING_BYTES_MAX) {
-                return new Claim(claimed, Optional.empty());
+                return Claim.only(claimed);
             } else if (delivery.unanswered() >= UNANSWERED_MAX) {
                 table.loaded(delivery).ifPresent(this::buryCrashing);
             } else if (isSuspect(delivery) && !(claimed.isEmpty() && others.isEmpty())) {
-                return new Claim(claimed, Optional.empty());
+                return Claim.only(claimed);
             } else {
                 table.claim(delivery, now.plus(LEASE));
                 table.loaded(delivery).ifPresent(claimed::add);
                 bytes += delivery.bytes();
                 if (isSuspect(delivery)) {
-                    return new Claim(claimed, Optional.empty());
+                    return Claim.only(claimed);
                 }
             }
         }
@@ -321,9 +332,11 @@ final class QueueWorker {
             table.repair();
         }
         if (due.size() < all.size()) {
-            return new Claim(claimed, Optional.of(now.plus(ABSENCE_PAUSE)));
+            return new Claim(claimed, Optional.of(now.plus(ABSENCE_PAUSE)), false);
         }
-        return new Claim(claimed, claimed.size() < room ? table.nextDue() : Optional.empty());
+        return claimed.size() < room
+                ? new Claim(claimed, table.nextDue(), due.size() < room)
+                : Claim.only(claimed);
     }
 
     private static boolean isSuspect(PendingDelivery delivery) {
@@ -336,20 +349,6 @@ final class QueueWorker {
                 delivery.progress().failed() + delivery.unanswered(),
                 "its process died or fell silent during each of the last %s attempts"
                         .formatted(delivery.unanswered()));
-    }
-
-    private void begin(PendingDelivery delivery) {
-        var member = new AtomicReference<>(FailureColumn.member(delivery.failure()));
-        var thread =
-                Thread.ofVirtual()
-                        .name("doudou-outbox-delivery")
-                        .unstarted(
-                                () -> {
-                                    ended.put(delivery, attempt(delivery, member));
-                                    loop.wake();
-                                });
-        running.put(delivery, new Running(thread, member));
-        thread.start();
     }
 
     private Ending attempt(PendingDelivery delivery, AtomicReference<String> member) {
@@ -380,7 +379,7 @@ final class QueueWorker {
         beginClosing();
         if (!awaitIdle()) {
             isCancelled = true;
-            running.values().forEach(attempt -> attempt.thread().interrupt());
+            claims.interruptAll();
             awaitIdle();
         }
         loop.stop();

@@ -40,6 +40,7 @@ final class Rounds {
     private List<Position> backlogged = List.of();
 
     private boolean isMoreLikely = true;
+    private boolean hasCaughtUp;
     private boolean wasSearch;
     private int rowsMax = BATCHES_MAX;
     private boolean isSearchWanted;
@@ -57,6 +58,11 @@ final class Rounds {
         return isMoreLikely;
     }
 
+    /** Whether the last round has delivered all events that were due when it began. */
+    boolean hasCaughtUp() {
+        return hasCaughtUp;
+    }
+
     /**
      * Runs a round.
      *
@@ -70,6 +76,11 @@ final class Rounds {
         var attempts = wasSearch ? search(limit) : batches();
         rowsMax = rowsMax(attempts);
         backlogged = backlogged(attempts);
+        hasCaughtUp =
+                wasSearch
+                        && attempts.size() < limit
+                        && backlogged.isEmpty()
+                        && attempts.stream().allMatch(Attempt::isDelivered);
         isMoreLikely =
                 !wasSearch
                         || (attempts.size() == limit

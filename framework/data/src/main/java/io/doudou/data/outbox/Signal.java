@@ -10,19 +10,35 @@ final class Signal {
 
     private boolean isRaised;
 
-    synchronized void raise() {
-        isRaised = true;
-        notifyAll();
+    /** When a raised signal takes effect, by the system's clock. */
+    private long dueNanos;
+
+    void raise() {
+        raiseWithin(Duration.ZERO);
+    }
+
+    /** Lets the worker sleep for at most this long. */
+    synchronized void raiseWithin(Duration max) {
+        long due = Ticker.system().nanos() + max.toNanos();
+        if (!isRaised || due - dueNanos < 0) {
+            isRaised = true;
+            dueNanos = due;
+            notifyAll();
+        }
     }
 
     /** Waits for the signal at most this long, and clears it. */
     synchronized void await(Duration max) throws InterruptedException {
-        var ticker = Ticker.system();
-        long end = ticker.nanos() + max.toNanos();
-        for (long left = max.toNanos(); !isRaised && left > 0; left = end - ticker.nanos()) {
+        long end = Ticker.system().nanos() + max.toNanos();
+        for (long left = left(end); left > 0; left = left(end)) {
             wait(Duration.ofNanos(left).toMillis() + 1);
         }
         isRaised = false;
+    }
+
+    private long left(long endNanos) {
+        long now = Ticker.system().nanos();
+        return isRaised ? Math.min(endNanos - now, dueNanos - now) : endNanos - now;
     }
 
     /** Waits at most this long for a condition, and returns whether it holds. */

@@ -4,7 +4,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * The carrier threads of the JVM, which are the platform threads that run its virtual threads.
- * Allows more of them while virtual threads wait for one. Confined to one thread.
+ * Allows more of them while virtual threads hold them all. Confined to one thread.
  */
 final class CarrierThreads {
 
@@ -42,16 +42,25 @@ final class CarrierThreads {
         return parallelism.isRaisedFar();
     }
 
+    /** Called at each check, before {@link #grow}. */
+    void look(long nowNanos) {
+        scheduler.look(nowNanos);
+    }
+
     /**
-     * Called when a virtual thread waits for a carrier thread: allows more of them when all are in
-     * use.
+     * Called when a virtual thread waits for a carrier thread: allows more of them when all are
+     * held.
      *
      * @param isOver whether the thread has stopped waiting
-     * @return false when all are in use and no more are allowed
+     * @return false when all are held and no more are allowed
      */
     boolean grow(BooleanSupplier isOver) {
         var canGrow = true;
         if (scheduler.running() >= scheduler.parallelism()) {
+            if (!scheduler.isHeld()) {
+                onQuietCheck();
+                return true;
+            }
             canGrow = !parallelism.isAtMax();
             parallelism.raise();
             scheduler.setParallelism(parallelism.current());
@@ -73,7 +82,7 @@ final class CarrierThreads {
         }
     }
 
-    /** Allows fewer carrier threads again, after some calls without a waiting virtual thread. */
+    /** Allows fewer carrier threads again, after some calls at which they were not all held. */
     void onQuietCheck() {
         parallelism.onQuietCheck(scheduler.running());
         if (scheduler.parallelism() != parallelism.current()) {

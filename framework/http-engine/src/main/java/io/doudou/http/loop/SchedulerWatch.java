@@ -32,8 +32,8 @@ final class SchedulerWatch implements Runnable {
      * that want little time get it soon. But many platform threads cost time where nothing
      * computes, because more of them sleep and are woken. So the number follows the need. A virtual
      * thread that does nothing is started every 20 ms while requests come; when it has not begun by
-     * the next check although all platform threads are in use, there are four times as many from
-     * then on. Handlers that were waiting for another service when the computing began go on as
+     * the next check, and virtual threads hold the platform threads, there are four times as many
+     * from then on. Handlers that were waiting for another service when the computing began go on as
      * well, which they would not if only new requests were given other threads.
      *
      * The JDK's management interface, which can change the number, takes some 50 ms and 5 MB to
@@ -202,6 +202,9 @@ final class SchedulerWatch implements Runnable {
     }
 
     private void check() {
+        if (carriers != null) {
+            carriers.look(ticker.nanos());
+        }
         if (isThawing() && !probe.hasRun() && carriers != null && carriers.isRaised()) {
             return;
         }
@@ -209,9 +212,16 @@ final class SchedulerWatch implements Runnable {
             return;
         }
         if (!probe.hasRun()) {
-            var canGrow = carriers().grow(probe::hasRun);
+            if (carriers == null) {
+                // A second look tells whether they are held.
+                carriers = load();
+                return;
+            }
+            var canGrow = carriers.grow(probe::hasRun);
             supply.setKind(canGrow ? ThreadSupply.Kind.VIRTUAL : ThreadSupply.Kind.PLATFORM_ONLY);
-            logComputingRoutes(carriers());
+            if (!canGrow || carriers.isRaised()) {
+                logComputingRoutes(carriers);
+            }
         } else {
             supply.setKind(ThreadSupply.Kind.VIRTUAL);
             if (carriers != null) {
@@ -240,16 +250,13 @@ final class SchedulerWatch implements Runnable {
         }
     }
 
-    private CarrierThreads carriers() {
-        var known = carriers;
-        if (known == null) {
-            supply.setKind(ThreadSupply.Kind.PLATFORM_FIRST);
-            // Otherwise hundreds of handlers could take the processors from the loading.
-            queues.setCrowded(true);
-            known = new CarrierThreads(schedulers.get());
-            carriers = known;
-        }
-        return known;
+    private CarrierThreads load() {
+        supply.setKind(ThreadSupply.Kind.PLATFORM_FIRST);
+        // Otherwise hundreds of handlers could take the processors from the loading.
+        queues.setCrowded(true);
+        var loaded = new CarrierThreads(schedulers.get());
+        loaded.look(ticker.nanos());
+        return loaded;
     }
 
     private void logComputingRoutes(CarrierThreads known) {

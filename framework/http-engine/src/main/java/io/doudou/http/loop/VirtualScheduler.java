@@ -19,6 +19,16 @@ interface VirtualScheduler {
     /** How many platform threads run a virtual thread at this moment. */
     int running();
 
+    /** Called at each check, for {@link #isHeld}. */
+    void look(long nowNanos);
+
+    /**
+     * Whether virtual threads hold the platform threads.
+     *
+     * @see CarrierLoad
+     */
+    boolean isHeld();
+
     /**
      * Whether a handler that has run for long computes, or blocks in native code.
      *
@@ -52,13 +62,19 @@ interface VirtualScheduler {
     }
 
     /** The scheduler behind its management interface. */
-    record Managed(VirtualThreadSchedulerMXBean bean, ProcessorUse use)
+    record Managed(
+            VirtualThreadSchedulerMXBean bean,
+            ProcessorUse use,
+            CarrierLooks looks,
+            CarrierLoad load)
             implements VirtualScheduler {
 
         static VirtualScheduler find() {
+            var bean = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
+            int processors =
+                    Math.min(bean.getParallelism(), Runtime.getRuntime().availableProcessors());
             return new Managed(
-                    ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class),
-                    new ProcessorUse());
+                    bean, new ProcessorUse(), new CarrierLooks(), new CarrierLoad(processors));
         }
 
         @Override
@@ -74,6 +90,16 @@ interface VirtualScheduler {
         @Override
         public int running() {
             return bean.getMountedVirtualThreadCount();
+        }
+
+        @Override
+        public void look(long nowNanos) {
+            load.look(looks.look(), nowNanos);
+        }
+
+        @Override
+        public boolean isHeld() {
+            return load.areHeld(parallelism());
         }
 
         @Override
@@ -103,6 +129,16 @@ interface VirtualScheduler {
         @Override
         public int running() {
             return 1;
+        }
+
+        @Override
+        public void look(long nowNanos) {
+            // No threads are tracked.
+        }
+
+        @Override
+        public boolean isHeld() {
+            return true;
         }
 
         @Override
