@@ -23,8 +23,9 @@ record ShopCosts(Map<String, Double> totals) {
         var totals = new LinkedHashMap<String, Double>();
         totals.put(CPU, cpuMillisOfOthers());
         double compiling = 0;
-        for (var service : shop.services()) {
-            totals.put(service.name() + "." + CPU, cpuMillis(service.pid()));
+        for (var name : RunningShop.SERVICES) {
+            var service = shop.service(name);
+            totals.put(name + "." + CPU, cpuMillis(service.pid()));
             compiling += ThreadTimes.of(service.pid()).compiling() / 1e6;
         }
         totals.put(COMPILING, compiling);

@@ -144,7 +144,8 @@ final class ClaimedDeliveries {
         return first != null && CLOCK.nanos() - first.claimedNanos >= WAIT_MAX.toNanos();
     }
 
-    private void giveBack() {
+    /** Ends those that have not begun. */
+    synchronized void giveBack() {
         if (!waiting.isEmpty()) {
             waiting.forEach(each -> each.ending = new Ending.Cancelled());
             waiting.clear();

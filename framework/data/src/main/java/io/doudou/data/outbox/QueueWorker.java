@@ -372,6 +372,7 @@ final class QueueWorker {
     /** Claims no further events. */
     void beginClosing() {
         isClosing = true;
+        claims.giveBack();
     }
 
     /** Gives the running attempts a moment, interrupts them, and gives their events back. */
