@@ -14,7 +14,6 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 /** Runs the framework's own statements, on which the other nodes of a service depend. */
 @Internal
@@ -42,8 +41,8 @@ public final class Housekeeping {
     /**
      * As above.
      *
-     * @param postgresSettings a query that a new transaction on PostgreSQL begins with; may be
-     *     empty
+     * @param postgresSettings the columns of a query that a new transaction on PostgreSQL begins
+     *     with; may be empty
      */
     public static <T> T transaction(Database database, String postgresSettings, Supplier<T> work) {
         var session = database.transactions().current();
@@ -82,12 +81,11 @@ public final class Housekeeping {
         var limits =
                 ((ServerEngine) database.dialect().engine())
                         .transactionLimits(IDLE_SECONDS, LOCK_SECONDS);
-        var queries =
-                Stream.concat(
-                        sql(database, limits, limits.assignment(), _ -> true).stream(),
-                        Stream.of(settings));
-        return "isolation level read committed"
-                + queries.filter(it -> !it.isEmpty()).map(it -> "; " + it).collect(joining());
+        var query = sql(database, limits, limits.assignment(), _ -> true);
+        if (!settings.isEmpty()) {
+            query = Optional.of(query.map(it -> it + ", ").orElse(limits.verb()) + settings);
+        }
+        return "isolation level read committed" + query.map(it -> "; " + it).orElse("");
     }
 
     /**

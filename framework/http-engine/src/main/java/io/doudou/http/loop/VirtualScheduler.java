@@ -4,6 +4,7 @@ import jdk.management.VirtualThreadSchedulerMXBean;
 
 import java.lang.System.Logger.Level;
 import java.lang.management.ManagementFactory;
+import java.util.List;
 
 /**
  * The JVM's scheduler of virtual threads, as far as the JDK lets a program control it. Thread-safe.
@@ -94,7 +95,8 @@ interface VirtualScheduler {
 
         @Override
         public void look(long nowNanos) {
-            load.look(looks.look(), nowNanos);
+            // A look takes some time, and a carrier without work says enough.
+            load.look(running() < parallelism() ? List.of() : looks.look(), nowNanos);
         }
 
         @Override

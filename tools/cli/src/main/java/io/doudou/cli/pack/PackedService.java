@@ -38,6 +38,16 @@ public record PackedService(
                     "-Xlog:all=warning:stderr",
                     "-Xlog:trimnative=off:stderr");
 
+    /** The release of Java that is known to have {@link #CACHE_FLAGS}; another may refuse them. */
+    static final int CACHE_FLAGS_JAVA = 25;
+
+    /**
+     * By default, a method that the training has seen is profiled only after 50,000 calls, so a
+     * service would stay without the second compiler for many minutes.
+     */
+    static final List<String> CACHE_FLAGS =
+            List.of("-XX:+UnlockDiagnosticVMOptions", "-XX:Tier2ProfileDelayFactor=10");
+
     /** The folder of the Java runtime, if the service has one of its own. */
     public Path runtime() {
         return folder.resolve("runtime");
@@ -89,6 +99,9 @@ public record PackedService(
         arguments.addAll(FLAGS);
         if (Files.exists(cacheFile())) {
             arguments.add("-XX:AOTCache=" + installFolder + "/" + CACHE);
+            if (hasRuntime() && Runtime.version().feature() == CACHE_FLAGS_JAVA) {
+                arguments.addAll(CACHE_FLAGS);
+            }
         }
         var classPath = installFolder + "/" + LIBRARIES + ":" + installFolder + "/app/" + jar;
         arguments.addAll(List.of("-cp", classPath, mainClass));

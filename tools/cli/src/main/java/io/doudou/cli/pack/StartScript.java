@@ -113,8 +113,14 @@ public final class StartScript {
             echo "the JVM cannot use its cache beside a Java agent, so the start is slower" >&2
             JAVA_OPTS="-XX:AOTMode=off $JAVA_OPTS" ;;
         esac
+        # With a cache, no early collection shrinks the first heap, which grows with the machine.
+        JAVA_OPTS="-XX:InitialRAMPercentage=0.25 $JAVA_OPTS"
+        [ "${version-}" != %s ] || JAVA_OPTS="%s $JAVA_OPTS"
         """
-                .formatted(Cksum.ofJars(service.libraries()));
+                .formatted(
+                        Cksum.ofJars(service.libraries()),
+                        PackedService.CACHE_FLAGS_JAVA,
+                        String.join(" ", PackedService.CACHE_FLAGS));
     }
 
     /** Script lines that find Java, and exit if it is older than 25 with a clear message. */

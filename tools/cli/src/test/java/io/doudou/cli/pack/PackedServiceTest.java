@@ -105,6 +105,23 @@ class PackedServiceTest {
     }
 
     @Test
+    void onlyAJavaThatKnowsThemGetsTheFlagsOfTheCache() throws Exception {
+        Files.createDirectories(service.cache());
+        Files.createFile(service.cacheFile());
+        Files.writeString(Files.createDirectories(service.libraries()).resolve("a.jar"), "a");
+        var home = folder.resolve("jdk");
+        Files.move(service.runtime(), home);
+        var script = new StartScript(service).write().toString();
+
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"25.0.3\"\n");
+        assertThat(run("env", "JAVA_HOME=" + home, script))
+                .containsSequence(PackedService.CACHE_FLAGS);
+        Files.writeString(home.resolve("release"), "JAVA_VERSION=\"29\"\n");
+        assertThat(run("env", "JAVA_HOME=" + home, script))
+                .doesNotContainAnyElementsOf(PackedService.CACHE_FLAGS);
+    }
+
+    @Test
     void aMachineWithAnOlderJavaIsToldSo() throws Exception {
         var home = folder.resolve("jdk");
         Files.move(service.runtime(), home);
