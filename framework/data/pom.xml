@@ -27,6 +27,10 @@
       <groupId>io.doudou</groupId>
       <artifactId>doudou-core</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-wiring</artifactId>
+    </dependency>
     <!-- Annotations only: @Table, @Id, @Column. -->
     <dependency>
       <groupId>jakarta.persistence</groupId>

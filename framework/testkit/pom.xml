@@ -21,6 +21,10 @@
       <artifactId>doudou-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-wiring</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>compile</scope>

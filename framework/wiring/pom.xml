@@ -13,7 +13,7 @@
 
   <artifactId>doudou-wiring</artifactId>
   <name>Doudou wiring</name>
-  <description>Reads how a program is wired, for tests and the command line.</description>
+  <description>Wires a system of services for tests and the command line, with its databases and its clock.</description>
 
   <dependencies>
     <dependency>

@@ -26,6 +26,10 @@
       <artifactId>doudou-core</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.doudou</groupId>
+      <artifactId>doudou-wiring</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.tukaani</groupId>
       <artifactId>xz</artifactId>
       <version>1.12</version>

@@ -79,7 +79,8 @@ module io.doudou.core {
     exports io.doudou.option;
     exports io.doudou.option.folder to
             io.doudou.app,
-            io.doudou.data;
+            io.doudou.data,
+            io.doudou.wiring;
     exports io.doudou.outgoing to
             io.doudou.app,
             io.doudou.http.api,
@@ -128,9 +129,7 @@ module io.doudou.core {
             io.doudou.gateway,
             io.doudou.http.server,
             io.doudou.management,
-            io.doudou.postgres,
             io.doudou.security,
-            io.doudou.testkit,
             io.doudou.wiring;
     exports io.doudou.task;
     exports io.doudou.time;
@@ -172,6 +171,4 @@ module io.doudou.core {
     requires com.fasterxml.jackson.core;
     requires static transitive java.net.http;
     requires transitive org.jspecify;
-
-    uses io.doudou.system.TestDatabases;
 }

@@ -17,6 +17,7 @@ module io.doudou.data {
     requires transitive org.jooq;
     requires transitive org.jspecify;
     requires com.zaxxer.hikari;
+    requires io.doudou.wiring;
     // Only programs with an H2 file need it.
     requires static com.h2database;
     // Only programs with SQLite have it.

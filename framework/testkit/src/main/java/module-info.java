@@ -5,6 +5,7 @@ module io.doudou.testkit {
     requires transitive io.doudou.core;
     requires transitive java.logging;
     requires static java.compiler;
+    requires io.doudou.wiring;
     requires java.net.http;
     requires java.sql;
     requires jdk.httpserver;
@@ -13,7 +14,7 @@ module io.doudou.testkit {
     requires org.junit.jupiter.params;
     requires transitive org.junit.jupiter.api;
 
-    provides io.doudou.system.TestDatabases with
+    provides io.doudou.wiring.local.TestDatabases with
             io.doudou.testkit.databases.InstalledDatabases.MariaDb,
             io.doudou.testkit.databases.InstalledDatabases.MySql;
     provides org.junit.jupiter.api.extension.Extension with

@@ -36,8 +36,8 @@ import io.doudou.release.StricterRule;
 import io.doudou.selector.Selection;
 import io.doudou.system.ServiceIdentities;
 import io.doudou.system.SystemOptions;
-import io.doudou.system.WiredLinks;
 import io.doudou.time.Ticker;
+import io.doudou.wiring.WiredLinks;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.doudou.app;
 
-import io.doudou.system.AdvancingClock;
-import io.doudou.system.WiredLinks;
+import io.doudou.wiring.WiredLinks;
+import io.doudou.wiring.local.AdvancingClock;
 
 import java.util.List;
 import java.util.Optional;

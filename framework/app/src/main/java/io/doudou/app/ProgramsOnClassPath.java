@@ -2,9 +2,9 @@ package io.doudou.app;
 
 import io.doudou.option.Settings;
 import io.doudou.release.CompiledDefaults;
-import io.doudou.system.SystemModel;
-import io.doudou.system.SystemProgram;
 import io.doudou.wiring.ProgramReader;
+import io.doudou.wiring.SystemModel;
+import io.doudou.wiring.SystemProgram;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

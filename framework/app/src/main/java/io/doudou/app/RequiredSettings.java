@@ -2,7 +2,7 @@ package io.doudou.app;
 
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
-import io.doudou.system.RequiredOption;
+import io.doudou.wiring.RequiredOption;
 
 import java.util.ArrayList;
 import java.util.List;

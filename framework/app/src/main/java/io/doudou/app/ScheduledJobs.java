@@ -8,9 +8,9 @@ import io.doudou.job.Job;
 import io.doudou.job.lease.Lease;
 import io.doudou.job.lease.LeaseStore;
 import io.doudou.jobs.Jobs;
-import io.doudou.system.AdvancingClock;
 import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
+import io.doudou.wiring.local.AdvancingClock;
 
 import org.jspecify.annotations.Nullable;
 

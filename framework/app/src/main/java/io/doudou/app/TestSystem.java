@@ -7,7 +7,7 @@ import io.doudou.http.ServiceClient;
 import io.doudou.http.ServiceClients;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
-import io.doudou.system.TemporaryDatabase;
+import io.doudou.wiring.local.TemporaryDatabase;
 
 import java.time.Duration;
 import java.time.Instant;

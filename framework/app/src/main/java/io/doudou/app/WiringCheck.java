@@ -8,9 +8,9 @@ import io.doudou.contract.WiringLine.Kind;
 import io.doudou.contract.WiringLine.Source;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
-import io.doudou.system.WiredLinks;
 import io.doudou.task.WorkerStatus;
 import io.doudou.time.Ticker;
+import io.doudou.wiring.WiredLinks;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

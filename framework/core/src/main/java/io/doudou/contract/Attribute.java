@@ -62,14 +62,15 @@ public enum Attribute {
     }
 
     /** A copy with only the chosen attributes. */
-    static Map<Attribute, String> only(Map<Attribute, String> all, Predicate<Attribute> isKept) {
+    public static Map<Attribute, String> only(
+            Map<Attribute, String> all, Predicate<Attribute> isKept) {
         var kept = new HashMap<>(all);
         kept.keySet().removeIf(isKept.negate());
         return kept;
     }
 
     /** Describes its change: {@code changed its default from 20 to 50}. */
-    String change(Map<Attribute, String> before, Map<Attribute, String> after) {
+    public String change(Map<Attribute, String> before, Map<Attribute, String> after) {
         return "changed its %s from %s to %s"
                 .formatted(Words.of(this), valueIn(before), valueIn(after));
     }

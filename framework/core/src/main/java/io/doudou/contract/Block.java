@@ -54,7 +54,7 @@ public record Block(
     }
 
     /** A copy in which it and its members have only the chosen attributes. */
-    Block only(Predicate<Attribute> isKept) {
+    public Block only(Predicate<Attribute> isKept) {
         var kept =
                 members.stream().map(each -> each.with(Attribute.only(each.attributes(), isKept)));
         return new Block(kind, name, Attribute.only(attributes, isKept), kept.toList());
@@ -70,7 +70,7 @@ public record Block(
     }
 
     /** The members that are not removed, by {@link Member#key}. */
-    Map<String, Member> present() {
+    public Map<String, Member> present() {
         var present = new LinkedHashMap<String, Member>();
         for (var member : members) {
             if (!member.has(Attribute.REMOVED)) {

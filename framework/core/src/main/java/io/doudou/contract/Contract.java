@@ -78,7 +78,7 @@ public record Contract(
         return sections.stream().mapToInt(Section::format).min().orElse(format);
     }
 
-    Contract overHttp() {
+    public Contract overHttp() {
         return of(sections.stream().map(Section::overHttp).toList());
     }
 

@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 
 /** Reads the defaults of members by their values, not by their spelling. */
-final class Defaults {
+public final class Defaults {
 
     private static final Pattern NUMBER = Pattern.compile("-?\\d+(\\.\\d+)?([eE][-+]?\\d+)?");
     private static final Pattern ZERO = Pattern.compile("0+(\\.0+)?");
@@ -12,7 +12,7 @@ final class Defaults {
     private Defaults() {}
 
     /** The scale of a decimal is part of its value; that of a double is not. */
-    static boolean areEqual(Member one, Member other) {
+    public static boolean areEqual(Member one, Member other) {
         if (isFloating(one) && isFloating(other)) {
             return Double.valueOf(one.get(Attribute.DEFAULT))
                     .equals(Double.valueOf(other.get(Attribute.DEFAULT)));

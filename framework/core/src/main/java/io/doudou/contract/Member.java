@@ -20,8 +20,8 @@ public record Member(
     /** The type of a removed member of which only the number is known. */
     public static final String UNKNOWN_TYPE = "unknown";
 
-    static final String READ_ONLY = "read-only";
-    static final String WRITE_ONLY = "write-only";
+    public static final String READ_ONLY = "read-only";
+    public static final String WRITE_ONLY = "write-only";
 
     /** The first word of its line. */
     public enum Kind {
@@ -44,11 +44,11 @@ public record Member(
         CONSTANT,
         SUBTYPE;
 
-        boolean hasName() {
+        public boolean hasName() {
             return this != TAKES && this != RETURNS && this != FAILS && this != EVENT;
         }
 
-        boolean isAlternative() {
+        public boolean isAlternative() {
             return this == CONSTANT || this == SUBTYPE;
         }
     }
@@ -68,7 +68,7 @@ public record Member(
     }
 
     /** A fixed number stays so, because a {@code .proto} file may give it to several names. */
-    Member asRemoved() {
+    public Member asRemoved() {
         return has(Attribute.FIXED)
                 ? new Member(
                         kind,
@@ -99,12 +99,12 @@ public record Member(
     }
 
     /** Identifies it within its block. Headers ignore case. */
-    String key() {
+    public String key() {
         return kind + " " + (kind == Kind.HEADER ? name.toLowerCase(Locale.ROOT) : name);
     }
 
     /** Its name in messages. */
-    String label() {
+    public String label() {
         return switch (kind) {
             case TAKES -> "body";
             case RETURNS -> "result";
@@ -118,27 +118,27 @@ public record Member(
         return new Member(kind, name, type, other, attributes);
     }
 
-    Member with(Map<Attribute, String> others) {
+    public Member with(Map<Attribute, String> others) {
         return new Member(kind, name, type, number, others);
     }
 
-    Member flagged(Attribute flag) {
+    public Member flagged(Attribute flag) {
         var more = new HashMap<>(attributes);
         more.put(flag, "");
         return with(more);
     }
 
-    boolean isReadOnly() {
+    public boolean isReadOnly() {
         return encodings().contains(READ_ONLY);
     }
 
     /** Whether it is a map of the members that its record does not know. */
-    boolean isFlattened() {
+    public boolean isFlattened() {
         return encodings().contains("flattened");
     }
 
     /** Whether its value counts in this role. */
-    boolean travelsIn(Use.Role role) {
+    public boolean travelsIn(Use.Role role) {
         return switch (role) {
             case REQUEST -> !isReadOnly();
             case RESPONSE -> !encodings().contains(WRITE_ONLY);
@@ -146,7 +146,7 @@ public record Member(
         };
     }
 
-    List<String> encodings() {
+    public List<String> encodings() {
         return has(Attribute.ENCODING)
                 ? List.of(get(Attribute.ENCODING).split(",", -1))
                 : List.of();

@@ -54,7 +54,7 @@ public record Section(Kind kind, String javaName, String name, List<Block> block
     }
 
     /** The name of one of its blocks in messages. */
-    String nameOf(Block block) {
+    public String nameOf(Block block) {
         return block.kind() == Block.Kind.METHOD ? simpleName() + "." + block.name() : block.name();
     }
 
@@ -79,7 +79,7 @@ public record Section(Kind kind, String javaName, String name, List<Block> block
         return javaName.substring(javaName.lastIndexOf('.') + 1);
     }
 
-    String packageName() {
+    public String packageName() {
         return javaName.substring(0, Math.max(0, javaName.lastIndexOf('.')));
     }
 }

@@ -6,7 +6,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The types of members, such as {@code list<Order>?}, and how two of them relate. */
-final class TypeNames {
+public final class TypeNames {
 
     private static final Pattern CONTAINER =
             Pattern.compile("(list|set|map|map-by-[^<>]+|stream|change)<(.+)>\\??");
@@ -67,7 +67,7 @@ final class TypeNames {
     }
 
     /** Whether it, or each of its elements, is a whole number. */
-    static boolean isWhole(String type) {
+    public static boolean isWhole(String type) {
         return VARINTS.contains(scalar(type)) || scalar(type).equals("big-integer");
     }
 
@@ -101,7 +101,7 @@ final class TypeNames {
     }
 
     /** The type of a member with {@code record}, {@code enum} or {@code sealed} for a Java name. */
-    static String anonymous(Member member, Section section) {
+    public static String anonymous(Member member, Section section) {
         var keyed =
                 KEYS.matcher(member.type())
                         .replaceAll(
@@ -115,7 +115,7 @@ final class TypeNames {
     }
 
     /** The types that a type consists of: the innermost, and then the keys of its maps. */
-    static List<String> parts(String type) {
+    public static List<String> parts(String type) {
         return Stream.concat(
                         Stream.of(innermost(type)),
                         KEYS.matcher(type).results().map(key -> key.group(1)))
@@ -128,14 +128,14 @@ final class TypeNames {
     }
 
     /** Whether one {@link #anonymous} type reads every value of another, in every encoding. */
-    static boolean reads(String reader, String writer) {
+    public static boolean reads(String reader, String writer) {
         return inProtobuf(reader).equals(inProtobuf(writer)) && includes(reader, writer);
     }
 
     /**
      * Whether the reader is a string that takes every value of a single number, flag or the like.
      */
-    static boolean readsAsText(String reader, String writer) {
+    public static boolean readsAsText(String reader, String writer) {
         var name = scalar(writer);
         boolean isPlain = isNumber(name) || name.equals("boolean") || STRINGS.contains(name);
         return isPlain && includes(reader, withInnermost(writer, "string"));
@@ -164,13 +164,13 @@ final class TypeNames {
     }
 
     /** Equal for {@link #anonymous} types that protobuf writes in the same way. */
-    static String inProtobuf(String type) {
+    public static String inProtobuf(String type) {
         var name = scalar(type);
         var family = VARINTS.contains(name) ? "long" : STRINGS.contains(name) ? "string" : name;
         return withInnermost(nonNull(type), family).replace("set<", "list<");
     }
 
-    static String nonNull(String type) {
+    public static String nonNull(String type) {
         return type.endsWith("?") ? type.substring(0, type.length() - 1) : type;
     }
 }

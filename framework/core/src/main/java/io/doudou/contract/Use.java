@@ -18,7 +18,7 @@ public record Use(Role role, String javaName, String service, String operation) 
     }
 
     /** The use of an operation as a whole. */
-    static Use of(Section section, Block operation) {
+    public static Use of(Section section, Block operation) {
         var role =
                 switch (section.kind()) {
                     case SERVICE -> Role.REQUEST;
@@ -28,7 +28,7 @@ public record Use(Role role, String javaName, String service, String operation) 
         return new Use(role, section.javaName(), section.name(), operation.name());
     }
 
-    static Use of(Section section, Block operation, Member member) {
+    public static Use of(Section section, Block operation, Member member) {
         return member.kind() == Member.Kind.RETURNS || member.kind() == Member.Kind.FAILS
                 ? new Use(Role.RESPONSE, section.javaName(), section.name(), operation.name())
                 : of(section, operation);

@@ -6,19 +6,19 @@ import java.util.Locale;
 import java.util.Queue;
 
 /** The words of a line of a contract. Quotes and backslashes keep any text within one word. */
-final class Words {
+public final class Words {
 
     private static final String PLAIN_SIGNS = "_$.,:-/<>?*";
     private static final int HEX_DIGITS = 4;
 
     private Words() {}
 
-    static String of(Enum<?> keyword) {
+    public static String of(Enum<?> keyword) {
         return keyword.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     /** The text, in quotes if it needs them. */
-    static String of(String text) {
+    public static String of(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (!Character.isLetterOrDigit(text.charAt(i))
                     && PLAIN_SIGNS.indexOf(text.charAt(i)) < 0) {
@@ -28,7 +28,7 @@ final class Words {
         return text.isEmpty() ? quoted(text) : text;
     }
 
-    static String quoted(String text) {
+    public static String quoted(String text) {
         var quoted = new StringBuilder("\"");
         for (int i = 0; i < text.length(); i++) {
             char c = text.charAt(i);

@@ -1,7 +1,6 @@
 /**
- * What other programs and stored data depend on, and whether two versions of it understand each
- * other. Start with {@link io.doudou.contract.Contract} and {@link io.doudou.contract.Comparison}.
- * Only Doudou's own modules use this package.
+ * The contract file: what other programs and stored data depend on. Start with {@link
+ * io.doudou.contract.Contract}. Only Doudou's own modules use this package.
  */
 @NullMarked
 package io.doudou.contract;

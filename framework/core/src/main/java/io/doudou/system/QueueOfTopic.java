@@ -35,7 +35,7 @@ public record QueueOfTopic(String topic, String queue) {
     }
 
     /** Its entry in that setting. */
-    String entry() {
+    public String entry() {
         return URLEncoder.encode(topic, UTF_8) + "=" + URLEncoder.encode(queue, UTF_8);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * The model of a system of services, and the settings that follow from it. Only Doudou's own
- * modules use this package.
+ * The settings that a running program gets from its system of services. Only Doudou's own modules
+ * use this package.
  */
 @NullMarked
 package io.doudou.system;

@@ -7,8 +7,8 @@ import io.doudou.figure.Figure;
 import io.doudou.health.Check;
 import io.doudou.health.Resource;
 import io.doudou.option.Settings;
-import io.doudou.system.TemporaryDatabase;
 import io.doudou.task.WorkerStatus;
+import io.doudou.wiring.local.TemporaryDatabase;
 
 import org.jooq.DSLContext;
 import org.jooq.Select;

@@ -4,7 +4,7 @@ import io.doudou.api.Api;
 import io.doudou.data.engine.H2File;
 import io.doudou.option.Settings;
 import io.doudou.option.folder.ProgramFolder;
-import io.doudou.system.LocalPostgres;
+import io.doudou.wiring.local.LocalPostgres;
 
 import org.jspecify.annotations.Nullable;
 

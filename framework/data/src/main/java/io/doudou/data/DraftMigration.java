@@ -2,7 +2,7 @@ package io.doudou.data;
 
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
-import io.doudou.system.LocalPostgres;
+import io.doudou.wiring.local.LocalPostgres;
 
 import java.lang.System.Logger.Level;
 

@@ -3,7 +3,7 @@ package io.doudou.data;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
-import io.doudou.system.TemporaryDatabase;
+import io.doudou.wiring.local.TemporaryDatabase;
 
 import org.jspecify.annotations.Nullable;
 

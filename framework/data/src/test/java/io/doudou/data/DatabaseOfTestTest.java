@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.TestSystem;
 import io.doudou.option.Settings;
-import io.doudou.system.TemporaryDatabase;
+import io.doudou.wiring.local.TemporaryDatabase;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

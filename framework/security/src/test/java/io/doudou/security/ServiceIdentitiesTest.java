@@ -14,13 +14,13 @@ import io.doudou.http.Routes;
 import io.doudou.http.ServiceClient;
 import io.doudou.option.Settings;
 import io.doudou.system.ServiceIdentities;
-import io.doudou.system.SystemKeys;
-import io.doudou.system.SystemModel;
 import io.doudou.system.SystemOptions;
-import io.doudou.system.SystemProgram;
-import io.doudou.system.Wiring;
 import io.doudou.testkit.ManualTicker;
 import io.doudou.time.Ticker;
+import io.doudou.wiring.SystemKeys;
+import io.doudou.wiring.SystemModel;
+import io.doudou.wiring.SystemProgram;
+import io.doudou.wiring.Wiring;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;

@@ -6,7 +6,6 @@ import io.doudou.contract.WiringLine;
 import io.doudou.option.Settings;
 import io.doudou.release.CompiledDefaults;
 import io.doudou.release.StricterRule;
-import io.doudou.system.SystemProgram;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -13,9 +13,8 @@ import io.doudou.contract.WiringLine.Source;
 import io.doudou.option.Settings;
 import io.doudou.system.QueueOfTopic;
 import io.doudou.system.ServiceIdentities;
-import io.doudou.system.SystemProgram;
-import io.doudou.system.SystemProgram.PublicRoute;
-import io.doudou.system.SystemProgram.Trait;
+import io.doudou.wiring.SystemProgram.PublicRoute;
+import io.doudou.wiring.SystemProgram.Trait;
 
 import java.util.Comparator;
 import java.util.List;

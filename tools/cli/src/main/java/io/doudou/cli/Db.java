@@ -3,7 +3,7 @@ package io.doudou.cli;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.table.LocalDatabases;
 import io.doudou.option.Settings;
-import io.doudou.system.LocalPostgres;
+import io.doudou.wiring.local.LocalPostgres;
 
 import picocli.CommandLine.Command;
 

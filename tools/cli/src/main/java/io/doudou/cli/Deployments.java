@@ -9,7 +9,7 @@ import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.upgrade.BuildDefaults;
 import io.doudou.release.StricterRule;
-import io.doudou.system.SystemProgram;
+import io.doudou.wiring.SystemProgram;
 
 import java.nio.file.Files;
 import java.util.List;

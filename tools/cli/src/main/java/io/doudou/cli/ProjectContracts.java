@@ -13,10 +13,10 @@ import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.cli.table.ShippedMigrations;
-import io.doudou.contract.Break;
+import io.doudou.comparison.Break;
+import io.doudou.comparison.MigrationVersions;
+import io.doudou.comparison.MovedRoute;
 import io.doudou.contract.Contract;
-import io.doudou.contract.MigrationVersions;
-import io.doudou.contract.MovedRoute;
 import io.doudou.contract.WiringLine;
 import io.doudou.release.StricterRule;
 

@@ -7,7 +7,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.doudou.cli.kube.ControlPlane;
 import io.doudou.cli.kube.Kubelet;
 import io.doudou.cli.shell.Program;
-import io.doudou.system.SystemKeys;
+import io.doudou.wiring.SystemKeys;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;

@@ -7,7 +7,7 @@ import io.doudou.cli.table.ProjectTables;
 import io.doudou.data.DatabaseAddress;
 import io.doudou.option.Settings;
 import io.doudou.option.SettingsFiles;
-import io.doudou.system.LocalPostgres;
+import io.doudou.wiring.local.LocalPostgres;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

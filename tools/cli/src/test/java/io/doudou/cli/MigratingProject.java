@@ -4,8 +4,8 @@ import io.doudou.cli.project.Coordinates;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.scaffold.FileLibraries;
 import io.doudou.option.Settings;
-import io.doudou.system.LocalPostgres;
 import io.doudou.time.Ticker;
+import io.doudou.wiring.local.LocalPostgres;
 
 import java.io.File;
 import java.io.IOException;

@@ -7,9 +7,9 @@ import io.doudou.app.TestSystem;
 import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.project.ModuleContract;
 import io.doudou.option.Settings;
-import io.doudou.system.SystemModel;
-import io.doudou.system.SystemProgram;
 import io.doudou.testkit.LogLines;
+import io.doudou.wiring.SystemModel;
+import io.doudou.wiring.SystemProgram;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;

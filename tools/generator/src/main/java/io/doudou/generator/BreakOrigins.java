@@ -1,6 +1,6 @@
 package io.doudou.generator;
 
-import io.doudou.contract.Location;
+import io.doudou.comparison.Location;
 import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Origin;
 import io.doudou.generator.model.Service;

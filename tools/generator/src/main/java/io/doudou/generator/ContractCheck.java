@@ -1,8 +1,8 @@
 package io.doudou.generator;
 
-import io.doudou.contract.Changes;
+import io.doudou.comparison.Changes;
+import io.doudou.comparison.FieldNumbers;
 import io.doudou.contract.Contract;
-import io.doudou.contract.FieldNumbers;
 import io.doudou.contract.Section;
 import io.doudou.generator.model.Problem;
 import io.doudou.generator.shape.SectionNumbers;

@@ -1,6 +1,6 @@
 package io.doudou.generator;
 
-import io.doudou.contract.MigrationVersions;
+import io.doudou.comparison.MigrationVersions;
 import io.doudou.generator.read.Annotations;
 import io.doudou.generator.read.EclipseElements;
 import io.doudou.generator.read.FingerprintFiles;

@@ -2,7 +2,7 @@ package io.doudou.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.contract.Changes;
+import io.doudou.comparison.Changes;
 import io.doudou.contract.Contract;
 import io.doudou.contract.Section;
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.doudou.comparison.Location;
 import io.doudou.contract.Contract;
-import io.doudou.contract.Location;
 import io.doudou.release.CompiledDefaults;
 import io.doudou.release.GeneratedFrom;
 

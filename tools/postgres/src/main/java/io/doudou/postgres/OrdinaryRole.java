@@ -2,7 +2,7 @@ package io.doudou.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.doudou.system.LocalPostgres;
+import io.doudou.wiring.local.LocalPostgres;
 
 import java.io.IOException;
 import java.net.URLEncoder;

@@ -1,6 +1,6 @@
 package io.doudou.postgres;
 
-import io.doudou.system.TestDatabases;
+import io.doudou.wiring.local.TestDatabases;
 
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,8 +2,8 @@ package io.doudou.postgres;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.doudou.system.LocalPostgres;
 import io.doudou.testkit.process.Processes;
+import io.doudou.wiring.local.LocalPostgres;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.changes.Change.Side;
-import io.doudou.contract.Changes;
+import io.doudou.comparison.Changes;
 import io.doudou.contract.Contract;
 import io.doudou.generator.DoudouProcessor;
 

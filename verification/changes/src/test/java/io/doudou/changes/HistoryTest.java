@@ -2,7 +2,7 @@ package io.doudou.changes;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.contract.Changes;
+import io.doudou.comparison.Changes;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -1,6 +1,6 @@
 package io.doudou.changes;
 
-import io.doudou.contract.Changes;
+import io.doudou.comparison.Changes;
 
 import java.util.List;
 import java.util.Locale;

@@ -65,6 +65,7 @@ record ProjectModule(
     /** The generator knows only the codecs and contracts of {@code core}, and its release. */
     static final ProjectModule GENERATOR =
             alone("generator")
+                    .owning("comparison", "generator")
                     .on("protobuf")
                     .with(
                             "io.doudou.codec",
@@ -100,6 +101,7 @@ record ProjectModule(
                     GOSSIP,
                     onCore("mdns"),
                     onCore("data")
+                            .on("wiring")
                             .with(
                                     "org.jooq",
                                     "org.h2",
@@ -189,6 +191,7 @@ record ProjectModule(
                     onCore("logback").on("app", "logging").with("ch.qos.logback", "org.slf4j"),
                     onCore("log4j").on("app", "logging").with("org.apache.logging.log4j"),
                     onCore("testkit")
+                            .on("wiring")
                             .with(
                                     "org.junit",
                                     "org.opentest4j",
@@ -223,7 +226,7 @@ record ProjectModule(
                     onCore("zookeeper").with("org.apache.curator", "org.apache.zookeeper"),
                     GENERATOR,
                     alone("protoc").with("com.google.protobuf"),
-                    onCore("postgres").with("org.tukaani.xz"),
+                    onCore("postgres").on("wiring").with("org.tukaani.xz"),
                     onCore("openapi").with("org.snakeyaml"),
                     alone("image").with("com.google.cloud.tools.jib"),
                     CLI);

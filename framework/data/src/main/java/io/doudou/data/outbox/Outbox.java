@@ -21,10 +21,10 @@ import io.doudou.health.Check;
 import io.doudou.health.Resource;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
-import io.doudou.system.AdvancingClock;
 import io.doudou.task.WorkerStatus;
 import io.doudou.task.Workers;
 import io.doudou.time.Ticker;
+import io.doudou.wiring.local.AdvancingClock;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;

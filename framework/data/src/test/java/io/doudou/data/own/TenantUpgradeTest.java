@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.call.Tenant;
-import io.doudou.contract.Changes;
+import io.doudou.comparison.Changes;
 import io.doudou.contract.Contract;
 import io.doudou.data.ConstraintViolated;
 import io.doudou.data.Database;

@@ -1,7 +1,7 @@
 package io.doudou.testkit.databases;
 
-import io.doudou.system.TestDatabases;
 import io.doudou.testkit.DatabaseServer;
+import io.doudou.wiring.local.TestDatabases;
 
 import java.sql.DriverManager;
 import java.sql.SQLException;

@@ -2,7 +2,7 @@ package io.doudou.cli.change;
 
 import io.doudou.cli.events.ManagementClient;
 import io.doudou.codec.tree.Json;
-import io.doudou.contract.Break;
+import io.doudou.comparison.Break;
 import io.doudou.contract.Section;
 import io.doudou.contract.Use;
 

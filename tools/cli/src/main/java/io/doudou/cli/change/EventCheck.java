@@ -1,8 +1,8 @@
 package io.doudou.cli.change;
 
 import io.doudou.cli.change.RunningProgram.Queue;
-import io.doudou.contract.Break;
-import io.doudou.contract.Break.Direction;
+import io.doudou.comparison.Break;
+import io.doudou.comparison.Break.Direction;
 import io.doudou.contract.Section;
 import io.doudou.contract.StoredName;
 

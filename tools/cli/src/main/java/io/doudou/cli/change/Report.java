@@ -3,8 +3,8 @@ package io.doudou.cli.change;
 import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.codec.tree.Json;
-import io.doudou.contract.Break;
-import io.doudou.contract.Location;
+import io.doudou.comparison.Break;
+import io.doudou.comparison.Location;
 import io.doudou.contract.Use;
 
 import java.util.Comparator;

@@ -4,10 +4,10 @@ import io.doudou.cli.project.ModuleContract;
 import io.doudou.cli.project.Service;
 import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Shell;
-import io.doudou.contract.Break;
+import io.doudou.comparison.Break;
+import io.doudou.comparison.MovedRoute;
+import io.doudou.comparison.NameComparison;
 import io.doudou.contract.Contract;
-import io.doudou.contract.MovedRoute;
-import io.doudou.contract.NameComparison;
 import io.doudou.contract.Section;
 
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.doudou.cli.change;
 
 import io.doudou.broker.SharedTopic;
-import io.doudou.contract.Break;
-import io.doudou.contract.Comparison;
+import io.doudou.comparison.Break;
+import io.doudou.comparison.Comparison;
 import io.doudou.contract.Contract;
 import io.doudou.contract.Section;
 

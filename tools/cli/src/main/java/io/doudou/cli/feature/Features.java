@@ -2,7 +2,7 @@ package io.doudou.cli.feature;
 
 import static io.doudou.cli.feature.Library.module;
 
-import io.doudou.system.LocalPostgres;
+import io.doudou.wiring.local.LocalPostgres;
 
 import java.util.List;
 import java.util.Locale;

@@ -3,7 +3,7 @@ package io.doudou.cli.finding;
 import io.doudou.cli.finding.Shipment.Fact;
 import io.doudou.cli.finding.ShippedCode.Method;
 import io.doudou.contract.Attribute;
-import io.doudou.system.SystemProgram.Trait;
+import io.doudou.wiring.SystemProgram.Trait;
 
 import java.util.List;
 import java.util.stream.Stream;

@@ -1,7 +1,7 @@
 package io.doudou.cli.finding;
 
 import io.doudou.system.QueueOfTopic;
-import io.doudou.system.SystemProgram.Trait;
+import io.doudou.wiring.SystemProgram.Trait;
 
 import java.util.List;
 import java.util.Optional;

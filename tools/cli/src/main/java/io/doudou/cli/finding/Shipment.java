@@ -1,7 +1,7 @@
 package io.doudou.cli.finding;
 
 import io.doudou.cli.kube.ShippedSettings;
-import io.doudou.system.SystemProgram.Trait;
+import io.doudou.wiring.SystemProgram.Trait;
 
 import java.util.Optional;
 import java.util.Set;

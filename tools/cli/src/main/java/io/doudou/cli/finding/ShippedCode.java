@@ -9,9 +9,9 @@ import io.doudou.contract.Contract;
 import io.doudou.contract.Section;
 import io.doudou.contract.StoredName;
 import io.doudou.option.Settings;
-import io.doudou.system.SystemProgram;
 import io.doudou.wiring.NamesInCode;
 import io.doudou.wiring.ProgramReader;
+import io.doudou.wiring.SystemProgram;
 import io.doudou.wiring.UsesInCode;
 
 import java.io.IOException;

@@ -7,7 +7,7 @@ import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Libraries;
 import io.doudou.cli.project.Service;
 import io.doudou.option.Option;
-import io.doudou.system.RequiredOption;
+import io.doudou.wiring.RequiredOption;
 
 import java.io.IOException;
 import java.lang.classfile.ClassFile;

@@ -1,12 +1,12 @@
 package io.doudou.cli.kube;
 
 import io.doudou.codec.tree.Json;
-import io.doudou.system.SystemKeys;
-import io.doudou.system.SystemModel;
 import io.doudou.system.SystemOptions;
-import io.doudou.system.SystemProgram;
-import io.doudou.system.SystemProgram.Trait;
-import io.doudou.system.Wiring;
+import io.doudou.wiring.SystemKeys;
+import io.doudou.wiring.SystemModel;
+import io.doudou.wiring.SystemProgram;
+import io.doudou.wiring.SystemProgram.Trait;
+import io.doudou.wiring.Wiring;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.doudou.cli.kube;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Terminal;
-import io.doudou.system.Wiring;
+import io.doudou.wiring.Wiring;
 
 import java.util.List;
 import java.util.Map;

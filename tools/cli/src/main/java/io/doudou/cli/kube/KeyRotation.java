@@ -3,8 +3,8 @@ package io.doudou.cli.kube;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.codec.tree.Json;
-import io.doudou.system.SystemKeys;
 import io.doudou.system.SystemOptions;
+import io.doudou.wiring.SystemKeys;
 
 import java.util.List;
 import java.util.Map;

@@ -12,7 +12,7 @@ import io.doudou.option.MisspeltSettings;
 import io.doudou.option.Settings;
 import io.doudou.option.SettingsFiles;
 import io.doudou.system.SystemOptions;
-import io.doudou.system.Wiring;
+import io.doudou.wiring.Wiring;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,7 +4,7 @@ import io.doudou.codec.tree.Json;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.system.SystemOptions;
-import io.doudou.system.WiredLinks;
+import io.doudou.wiring.WiredLinks;
 
 import java.util.List;
 import java.util.Optional;

@@ -2,8 +2,8 @@ package io.doudou.cli.kube;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.codec.tree.Json;
-import io.doudou.system.SystemKeys;
 import io.doudou.system.SystemOptions;
+import io.doudou.wiring.SystemKeys;
 
 import java.util.ArrayList;
 import java.util.List;

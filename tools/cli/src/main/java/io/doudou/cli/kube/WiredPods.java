@@ -2,7 +2,7 @@ package io.doudou.cli.kube;
 
 import io.doudou.codec.tree.Json;
 import io.doudou.system.SystemOptions;
-import io.doudou.system.Wiring;
+import io.doudou.wiring.Wiring;
 
 import java.util.ArrayList;
 import java.util.List;

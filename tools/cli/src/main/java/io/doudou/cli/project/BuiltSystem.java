@@ -1,14 +1,14 @@
 package io.doudou.cli.project;
 
 import io.doudou.cli.shell.Terminal;
-import io.doudou.contract.MovedRoute;
+import io.doudou.comparison.MovedRoute;
 import io.doudou.contract.WiringLine;
 import io.doudou.option.Settings;
 import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
-import io.doudou.system.SystemModel;
-import io.doudou.system.SystemProgram;
 import io.doudou.wiring.ProgramReader;
+import io.doudou.wiring.SystemModel;
+import io.doudou.wiring.SystemProgram;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

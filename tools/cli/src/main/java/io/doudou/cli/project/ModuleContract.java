@@ -1,10 +1,10 @@
 package io.doudou.cli.project;
 
-import io.doudou.contract.Break;
-import io.doudou.contract.Changes;
+import io.doudou.comparison.Break;
+import io.doudou.comparison.Changes;
+import io.doudou.comparison.MovedRoute;
+import io.doudou.comparison.NameComparison;
 import io.doudou.contract.Contract;
-import io.doudou.contract.MovedRoute;
-import io.doudou.contract.NameComparison;
 import io.doudou.contract.StoredName;
 import io.doudou.contract.WiringLine;
 import io.doudou.release.CompiledDefaults;

@@ -3,8 +3,8 @@ package io.doudou.cli.project;
 import io.doudou.codec.tree.Json;
 import io.doudou.codec.tree.TreeParser;
 import io.doudou.gateway.site.BuiltDocument;
-import io.doudou.system.SystemProgram;
-import io.doudou.system.SystemProgram.PublicRoute;
+import io.doudou.wiring.SystemProgram;
+import io.doudou.wiring.SystemProgram.PublicRoute;
 
 import java.io.IOException;
 import java.nio.file.Files;

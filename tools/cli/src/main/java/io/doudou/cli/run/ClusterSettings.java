@@ -8,8 +8,8 @@ import io.doudou.data.DatabaseOptions;
 import io.doudou.gateway.GatewayOptions;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
-import io.doudou.system.LocalPostgres;
 import io.doudou.system.SystemOptions;
+import io.doudou.wiring.local.LocalPostgres;
 
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,9 +4,9 @@ import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.option.Settings;
-import io.doudou.system.SystemKeys;
-import io.doudou.system.SystemModel;
-import io.doudou.system.Wiring;
+import io.doudou.wiring.SystemKeys;
+import io.doudou.wiring.SystemModel;
+import io.doudou.wiring.Wiring;
 
 import java.nio.file.Path;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.doudou.data.DatabaseAddress;
 import io.doudou.data.DatabaseOptions;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
-import io.doudou.system.LocalPostgres;
+import io.doudou.wiring.local.LocalPostgres;
 
 import java.io.IOException;
 import java.nio.file.Files;

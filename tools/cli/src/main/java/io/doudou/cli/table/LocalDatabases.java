@@ -15,7 +15,7 @@ import io.doudou.option.Settings;
 import io.doudou.postgres.Binaries;
 import io.doudou.postgres.SharedServer;
 import io.doudou.release.StricterRule;
-import io.doudou.system.LocalPostgres;
+import io.doudou.wiring.local.LocalPostgres;
 
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,9 @@
 package io.doudou.generator.shape;
 
+import io.doudou.comparison.FieldNumbers;
 import io.doudou.contract.Attribute;
 import io.doudou.contract.Block;
 import io.doudou.contract.Contract;
-import io.doudou.contract.FieldNumbers;
 import io.doudou.contract.Member;
 import io.doudou.contract.Section;
 import io.doudou.generator.model.Origin;

@@ -1,10 +1,10 @@
 package io.doudou.generator.shape;
 
+import io.doudou.comparison.Conversions;
+import io.doudou.comparison.Location;
 import io.doudou.contract.Attribute;
 import io.doudou.contract.Block;
 import io.doudou.contract.Contract;
-import io.doudou.contract.Conversions;
-import io.doudou.contract.Location;
 import io.doudou.contract.Member;
 import io.doudou.contract.Section;
 import io.doudou.generator.model.AccessRule;
