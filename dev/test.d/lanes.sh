@@ -140,7 +140,7 @@ other_checks() {
     if [ -d ../shared/released ]; then
         lane of_code 'earlier releases' ../shared/released/check.sh .
     else
-        echo 'NOT RUN programs and data of earlier releases, which are in ../shared/released; dev/test thorough compared their names' >>"$folder/times"
+        echo 'NOT RUN programs and data of earlier releases, which are in ../shared/released; dev/test thorough compared their names, and PreviousExamplesTest runs old examples' >>"$folder/times"
     fi
     in_turns "$(echo {1..11})" lane of_tree 'dev/site' dev/site
 }
