@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
  * The test classes of one module that run in one JVM.
  *
  * @param part 0, or a further number if the module has several JVMs
+ * @param classes their names; one with {@code #method} stands for that test alone
  */
 record Job(BuiltModule module, Lane lane, int part, List<String> classes) {
 
@@ -25,6 +26,14 @@ record Job(BuiltModule module, Lane lane, int part, List<String> classes) {
     /** What the tests print, and the stack traces of their failures. */
     Path output() {
         return file(".log");
+    }
+
+    /** The entry of {@link #classes} that a result belongs to. */
+    String entryOf(ClassResult result) {
+        return classes.stream()
+                .filter(it -> it.startsWith(result.name() + "#"))
+                .findFirst()
+                .orElse(result.name());
     }
 
     /** One for each class that has ended. */

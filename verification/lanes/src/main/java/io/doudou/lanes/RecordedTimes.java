@@ -48,7 +48,7 @@ final class RecordedTimes {
         return String.format(
                 Locale.ROOT,
                 "%s\t%.1f\t%.1f\t%d",
-                key(job, result.name()),
+                key(job, job.entryOf(result)),
                 result.millis() / 1000.0,
                 result.cpuMillis() / 1000.0,
                 result.passed() + result.skipped() + result.failures().size());
@@ -99,8 +99,10 @@ final class RecordedTimes {
         return job.classes().stream().mapToDouble(name -> of(job, name)).sum();
     }
 
+    /** A single test without a time of its own counts as its whole class, so it begins early. */
     private double of(Job job, String testClass) {
-        return seconds.getOrDefault(key(job, testClass), UNLISTED).elapsed();
+        var whole = seconds.getOrDefault(key(job, testClass.split("#")[0]), UNLISTED);
+        return seconds.getOrDefault(key(job, testClass), whole).elapsed();
     }
 
     private static String key(Job job, String testClass) {

@@ -75,7 +75,7 @@ final class Report {
 
     private void noteEarlyEnd(Job job, int status, List<ClassResult> results) {
         var missing = new ArrayList<>(job.classes());
-        results.forEach(result -> missing.remove(result.name()));
+        results.forEach(result -> missing.remove(job.entryOf(result)));
         if (status != 0 || !missing.isEmpty()) {
             failed += Math.max(1, missing.size());
             problems.add(

@@ -1,5 +1,6 @@
 package io.doudou.lanes;
 
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -23,7 +24,7 @@ final class TestJvm {
     public static void main(String[] arguments) throws IOException {
         // As Surefire does. The flag -ea would also check the JDK's HTTP client, which then fails.
         ClassLoader.getSystemClassLoader().setDefaultAssertionStatus(true);
-        var classes = Stream.of(arguments).skip(3).map(DiscoverySelectors::selectClass).toList();
+        var classes = Stream.of(arguments).skip(3).map(TestJvm::selector).toList();
         var request =
                 LauncherDiscoveryRequestBuilder.request()
                         .selectors(classes)
@@ -38,5 +39,11 @@ final class TestJvm {
         }
         // Tests may have left threads that are no daemons.
         System.exit(0);
+    }
+
+    private static DiscoverySelector selector(String name) {
+        return name.contains("#")
+                ? DiscoverySelectors.selectMethod(name)
+                : DiscoverySelectors.selectClass(name);
     }
 }

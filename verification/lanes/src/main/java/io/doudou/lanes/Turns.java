@@ -25,6 +25,9 @@ record Turns(int number, RecordedTimes times) {
     /** The only test of the way in which most users work. */
     private static final String ALWAYS = "io.doudou.installed.LanguageServerTest";
 
+    /** The cheapest test of the shop's scenario, which also runs in the turns of other classes. */
+    static final String ALWAYS_PART = "io.doudou.installed.ShopScenarioTest#inATestSystem";
+
     private record Expensive(Job job, String name, double seconds) {}
 
     /**
@@ -40,7 +43,8 @@ record Turns(int number, RecordedTimes times) {
             turns[turn] += each.seconds();
             if (turn != number % COUNT) {
                 others.add(each);
-                leftOut.accept(each.name());
+                leftOut.accept(
+                        each.name() + (hasPart(each.name()) ? ", except " + ALWAYS_PART : ""));
             }
         }
         return jobs.stream()
@@ -79,6 +83,13 @@ record Turns(int number, RecordedTimes times) {
     private static Job without(Job job, List<Expensive> others) {
         var classes = new ArrayList<>(job.classes());
         others.stream().filter(it -> it.job().equals(job)).forEach(it -> classes.remove(it.name()));
+        if (job.classes().stream().anyMatch(name -> hasPart(name) && !classes.contains(name))) {
+            classes.add(ALWAYS_PART);
+        }
         return new Job(job.module(), job.lane(), job.part(), classes);
+    }
+
+    private static boolean hasPart(String testClass) {
+        return ALWAYS_PART.startsWith(testClass + "#");
     }
 }

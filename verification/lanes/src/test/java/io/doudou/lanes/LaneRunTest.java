@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -30,6 +31,7 @@ class LaneRunTest {
     private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     private Optional<JvmRecord> record = Optional.empty();
+    private Optional<Integer> turn = Optional.empty();
 
     @TempDir private Path root;
 
@@ -98,6 +100,7 @@ class LaneRunTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Tag("thorough")
     void aSkippedTestFailsTheLane() throws Exception {
         module(
                 "a",
@@ -109,6 +112,7 @@ class LaneRunTest {
     }
 
     @Test
+    @Tag("thorough")
     void onlyAModuleWithTestsOfTheLaneGetsAJvm() throws Exception {
         module(
                 "a",
@@ -123,6 +127,7 @@ class LaneRunTest {
     }
 
     @Test
+    @Tag("thorough")
     void classesThatFailTogetherStayRedHoweverOftenTheyRun() throws Exception {
         record = recordOf("prose", true);
         module("good", "@Test void passes() {}");
@@ -142,6 +147,7 @@ class LaneRunTest {
     }
 
     @Test
+    @Tag("thorough")
     void aChangeOfProseRepeatsOnlyTheModulesThatNameAPage() throws Exception {
         module("reads", "@Test void t() { new java.io.File(\"../README" + ".md\"); }");
         module("other", "@Test void t() {}");
@@ -156,6 +162,7 @@ class LaneRunTest {
     }
 
     @Test
+    @Tag("thorough")
     void aFailureWithdrawsAPassAndOutlivesTheNext() throws Exception {
         record = recordOf("prose", false);
         module("a", "@Test void t() { assert !new java.io.File(\"broken\").exists(); }");
@@ -230,13 +237,29 @@ class LaneRunTest {
         assertThat(first).flatMap(Job::classes).containsExactly("Class7");
     }
 
+    @Test
+    @Tag("thorough")
+    void theCheapestFormOfTheShopsScenarioRunsInTheTurnsOfOthersAndMustExist() throws Exception {
+        var shop = "io.doudou.installed.ShopScenarioTest";
+        var deployed = "@Test @Tag(\"system\") void deployed() {}";
+        write("dev/test.d/times.tsv", "systems\ta\t" + shop + "\t600\t600\t2\n");
+        testClass("a", shop, deployed + " @Test @Tag(\"system\") void inATestSystem() {}");
+
+        turn = Optional.of(0);
+        assertThat(passes(Lane.SYSTEMS, "a")).isTrue();
+        assertThat(output()).contains("a: 2 passed").doesNotContain("NOT RUN");
+
+        turn = Optional.of(11);
+        assertThat(passes(Lane.SYSTEMS, "a")).as(output()).isTrue();
+        assertThat(output()).contains("a: 1 passed", "NOT RUN in this turn: " + shop + ", except");
+        assertThat(root.resolve("target/times-systems.tsv")).content().contains(Turns.ALWAYS_PART);
+
+        testClass("a", shop, deployed);
+        assertThat(passes(Lane.SYSTEMS, "a")).isFalse();
+    }
+
     private boolean passes(Lane lane, String... modules) throws IOException, InterruptedException {
-        return new LaneRun(
-                        root,
-                        List.of(lane),
-                        Optional.empty(),
-                        record,
-                        new PrintStream(output, true, UTF_8))
+        return new LaneRun(root, List.of(lane), turn, record, new PrintStream(output, true, UTF_8))
                 .passes(List.of(modules));
     }
 
@@ -256,10 +279,13 @@ class LaneRunTest {
         var classPath = System.getProperty("java.class.path");
         write(name + "/pom.xml", "<project/>");
         write(name + "/target/test-classpath.txt", classPath);
+        int dot = type.lastIndexOf('.');
+        var head = dot < 0 ? "" : "package " + type.substring(0, dot) + ";";
         var source =
                 write(
-                        name + "/src/test/java/" + type + ".java",
-                        "import org.junit.jupiter.api.*; class " + type + " {" + members + "}");
+                        name + "/src/test/java/" + type.replace('.', '/') + ".java",
+                        "%s import org.junit.jupiter.api.*; class %s {%s}"
+                                .formatted(head, type.substring(dot + 1), members));
         var classes = root.resolve(name + "/target/test-classes").toString();
         assertThat(
                         ToolProvider.getSystemJavaCompiler()
