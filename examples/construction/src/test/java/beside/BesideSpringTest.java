@@ -40,6 +40,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 /** Traces and meters of a real Spring Boot program with Tomcat and Micrometer. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("thorough")
 class BesideSpringTest {
 
     private static final Settings MANAGED =

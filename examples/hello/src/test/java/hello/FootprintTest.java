@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** What the service loads and starts until its first response, in a process of its own. */
+@Tag("thorough")
 class FootprintTest {
 
     private static final Pattern LISTENING = Pattern.compile("listening on (http://[\\d.:]+)");

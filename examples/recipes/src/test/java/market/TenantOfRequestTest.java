@@ -12,6 +12,7 @@ import market.Orders.NewOrder;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.net.URI;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 
 /** Over the network, only a verified login decides the tenant. */
+@Tag("thorough")
 class TenantOfRequestTest {
     private static final String HEADER = "Doudou-Tenant-Authorization";
 

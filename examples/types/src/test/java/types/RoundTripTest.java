@@ -10,6 +10,7 @@ import io.doudou.service.Upload;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.Parameter;
@@ -46,6 +47,7 @@ import java.util.UUID;
 /** Values survive a round trip through a generated client, over HTTP and in-process. */
 @ParameterizedClass
 @EnumSource
+@Tag("thorough")
 class RoundTripTest {
 
     /** Where the service is, as the client sees it. */

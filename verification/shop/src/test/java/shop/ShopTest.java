@@ -11,6 +11,7 @@ import io.doudou.fault.Unreachable;
 import io.doudou.option.Settings;
 import io.doudou.testkit.FreePort;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import shop.order.Line;
@@ -55,6 +56,7 @@ class ShopTest {
     }
 
     @Test
+    @Tag("thorough")
     void twoProcessesServeOneEach() throws InterruptedException {
         try (var users = ShopProcess.start(Users.class, Map.of());
                 var orders = ShopProcess.start(Orders.class, Map.of("USERSVC", users.address()));
@@ -70,6 +72,7 @@ class ShopTest {
     }
 
     @Test
+    @Tag("thorough")
     void threeProcessesFindEachOtherByGossip() throws IOException, InterruptedException {
         var port = FreePort.find();
         try (var users = ShopProcess.start(Users.class, member("users", port, port));

@@ -10,12 +10,14 @@ import micro.greeter.Greeter.HelloRequest;
 import micro.greeter.Greeter.HelloResponse;
 import micro.greeter.GreeterClient;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
+@Tag("thorough")
 class GracefulTest {
 
     @Test

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import micro.Program;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("thorough")
 class MainTest {
 
     /** With {@code mucp} the client calls as a program of go-micro would. */

@@ -10,6 +10,7 @@ import micro.Program;
 import micro.greeter.Main;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -19,6 +20,7 @@ import java.util.Arrays;
 import java.util.stream.Stream;
 
 /** Runs the greeter with the settings in {@code .env.secure}. */
+@Tag("thorough")
 class SecureTest {
 
     /** Puts the files where the settings expect them. */

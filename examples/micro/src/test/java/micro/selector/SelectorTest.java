@@ -9,10 +9,12 @@ import micro.greeter.GreeterClient;
 
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.HashSet;
 
+@Tag("thorough")
 class SelectorTest {
 
     private static final int CALLS = 10;

@@ -16,6 +16,7 @@ import io.doudou.testkit.Certificate;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.Map;
 
 /** Nodes are called at their IP addresses, and have certificates for DNS names. */
+@Tag("thorough")
 class CompanyCertificatesTest {
 
     private static final Call PING = Call.of("Ping", "GET", "/ping");

@@ -16,6 +16,7 @@ import io.doudou.http.server.RawHttp2;
 import io.doudou.http.server.RawHttp2.Frame;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -35,6 +36,7 @@ import javax.net.ssl.SSLServerSocket;
  * (RFC 9113, 6.8 and 8.7). Only these are retried regardless of idempotency.
  */
 @Timeout(60)
+@Tag("thorough")
 class GoAwayTest {
 
     private static final int INTERNAL_ERROR = 2;

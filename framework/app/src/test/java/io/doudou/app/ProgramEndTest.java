@@ -17,6 +17,7 @@ import java.util.Map;
 
 /** A program exits on a signal or a fatal failure, even if threads hang or have died. */
 @Timeout(120)
+@Tag("thorough")
 class ProgramEndTest {
 
     private static final int KILLED_BY_SIGTERM = 128 + 15;

@@ -10,6 +10,7 @@ import io.doudou.release.Release;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +30,7 @@ import java.util.logging.Logger;
 
 /** Tests a program from the outside: output, signals and exit status. */
 @Timeout(120)
+@Tag("thorough")
 class ProgramTest {
 
     @TempDir private Path folder;

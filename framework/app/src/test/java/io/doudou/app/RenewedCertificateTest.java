@@ -19,6 +19,7 @@ import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import javax.net.ssl.SSLSocket;
 
 /** Certificate files are replaced while the program runs. */
 @Timeout(60)
+@Tag("thorough")
 class RenewedCertificateTest {
 
     private static final String WATCHER = "io.doudou.http.server.WatchedCertificate";

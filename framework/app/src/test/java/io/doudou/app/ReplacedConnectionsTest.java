@@ -10,6 +10,7 @@ import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,6 +22,7 @@ import java.util.stream.Stream;
 
 /** No call is lost while a server keeps closing connections, although none may be retried. */
 @Timeout(60)
+@Tag("thorough")
 class ReplacedConnectionsTest {
 
     private static final int CALLERS = 8;

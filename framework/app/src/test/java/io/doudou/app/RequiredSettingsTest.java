@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.option.Option;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -14,6 +15,7 @@ import java.util.Map;
 
 /** A program does not start without a setting that it declares as the manual says. */
 @Timeout(120)
+@Tag("thorough")
 class RequiredSettingsTest {
 
     @ParameterizedTest

@@ -25,6 +25,7 @@ import io.doudou.service.Upload;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.ByteArrayInputStream;
@@ -40,6 +41,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /** Between two programs with TLS: HTTP/2, and one connection for all calls. */
+@Tag("thorough")
 class SecureCallsTest {
 
     private static final int CONCURRENT_CALLS = 20;

@@ -32,6 +32,7 @@ import javax.net.SocketFactory;
  */
 @Isolated("fills the socket buffers of many connections")
 @Timeout(300)
+@Tag("thorough")
 class SlowDownloadsTest {
 
     /** {@code -Dstalled=10000 -Dmemory=512m} tries what docs/operate/limits.md says. */

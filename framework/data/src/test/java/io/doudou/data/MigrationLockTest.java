@@ -9,6 +9,7 @@ import io.doudou.option.Settings;
 import io.doudou.testkit.JavaLauncher;
 import io.doudou.time.Ticker;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +26,7 @@ import java.time.Duration;
 import java.util.concurrent.Callable;
 
 /** One program at a time migrates an H2 or SQLite database. */
+@Tag("thorough")
 class MigrationLockTest {
 
     /** Stops after its first change, for as long as the test locks the gate. */

@@ -30,6 +30,7 @@ import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
 /** A record that cannot be mapped to a table is a compile error that suggests a fix. */
+@Tag("thorough")
 class RefusedRecordsTest {
 
     private static final JavaCompiler JAVAC = ToolProvider.getSystemJavaCompiler();
@@ -106,7 +107,6 @@ class RefusedRecordsTest {
                     @Table | @ManyToOne(targetEntity = Wrong.class) @JoinColumn(unique = true) long n                              | @JoinColumn(unique)
                     @Table | @ManyToOne(targetEntity = Wrong.class) @JoinColumn(foreignKey = @ForeignKey(options = "not valid")) long n | @ForeignKey(options)
                     """)
-    @Tag("thorough")
     void whatWouldNotReachTheTableIsRefused(
             String table, @Nullable String component, String attribute) throws IOException {
         var record =

@@ -12,6 +12,7 @@ import io.doudou.testkit.JavaLauncher;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** How statements wait for the locks of SQLite. */
+@Tag("thorough")
 class SqliteWaitersTest {
 
     /** Longer than any test. */

@@ -21,6 +21,7 @@ import io.doudou.job.Schedule;
 import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -39,6 +40,7 @@ import java.util.stream.Stream;
  * jobs.
  */
 @Timeout(300)
+@Tag("thorough")
 class CanaryTest {
 
     private static final String RULE = "2.0 X-Canary:yes";

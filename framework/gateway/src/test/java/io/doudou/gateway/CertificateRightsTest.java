@@ -27,6 +27,7 @@ import io.doudou.testkit.Certificate;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -48,6 +49,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** With mutual TLS, a certificate is the caller only for its program's own work. */
+@Tag("thorough")
 class CertificateRightsTest {
 
     private static final String MARK = "Doudou-Gateway-Certificate";

@@ -16,6 +16,7 @@ import io.doudou.http.server.RawHttp2;
 import io.doudou.testkit.FreePort;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,6 +32,7 @@ import java.util.concurrent.CountDownLatch;
 
 /** The figures of a gateway say what has happened to each call. */
 @Timeout(120)
+@Tag("thorough")
 class CountedOutcomesTest {
 
     private static final String LOGIN =

@@ -26,6 +26,7 @@ import io.doudou.http.Tracing;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +49,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A method with {@code @Once}, as callers that repeat a key see it. */
+@Tag("thorough")
 class OnceServerTest {
 
     private static final String KEY = "Idempotency-Key";

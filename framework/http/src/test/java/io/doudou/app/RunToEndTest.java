@@ -29,6 +29,7 @@ import io.doudou.time.Ticker;
 import io.doudou.work.Cancellation;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -47,6 +48,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
 
 /** A caller that leaves cancels a read, but not a method that may write, in every protocol. */
+@Tag("thorough")
 class RunToEndTest {
 
     private static final ServiceShapes SHAPES =

@@ -29,6 +29,7 @@ import io.doudou.testkit.LogLines;
 
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.parallel.Execution;
@@ -58,6 +59,7 @@ import java.util.concurrent.atomic.AtomicLong;
 @Execution(ExecutionMode.CONCURRENT)
 @Timeout(60)
 @SuppressWarnings("deprecation") // Backbone
+@Tag("thorough")
 class StreamEndsTest {
 
     private static final Duration LIMIT = Duration.ofMillis(200);

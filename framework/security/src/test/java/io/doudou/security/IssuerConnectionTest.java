@@ -13,6 +13,7 @@ import io.doudou.testkit.FreePort;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Requests to an issuer that is behind a forward proxy, or slow. */
+@Tag("thorough")
 class IssuerConnectionTest {
 
     private static final String ADA = "{'sub':'ada','aud':'library'}";

@@ -18,6 +18,7 @@ import io.doudou.option.Settings;
 import io.doudou.testkit.ManualTicker;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.security.KeyPairGenerator;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
 /** A service issues tokens that it, its other nodes and other services accept. */
+@Tag("thorough")
 class OwnTokensTest {
 
     private static final String OLD = key("RSA", 2048);

@@ -10,6 +10,7 @@ import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.testkit.ManualTicker;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.security.SecureRandom;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
+@Tag("thorough")
 class PasswordsTest {
 
     private static final String PASSWORD = "p\u00e4ssword";

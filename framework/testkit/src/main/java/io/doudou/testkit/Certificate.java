@@ -67,6 +67,8 @@ public record Certificate(Path certificate, Path key) {
                                 "EC")
                         .redirectErrorStream(true);
         builder.command().addAll(subject);
+        // The store is only read once, and the encryption of PKCS #12 would double the time.
+        builder.command().addAll(List.of("-storetype", "JKS", "-keypass", PASSWORD));
         builder.command().addAll(List.of("-storepass", PASSWORD, "-keystore", store.toString()));
         var result = Processes.run(builder);
         if (result.status() != 0) {

@@ -12,6 +12,7 @@ import io.doudou.plugin.Trust;
 import io.doudou.plugin.pem.PemFiles;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +31,7 @@ import javax.net.ssl.SSLHandshakeException;
 import javax.net.ssl.TrustManagerFactory;
 
 /** The client certificates of {@link Trust}. */
+@Tag("thorough")
 class ClientCertificateTest {
 
     private static final Option<String> TRUST = Option.text("X_TRUST", "");

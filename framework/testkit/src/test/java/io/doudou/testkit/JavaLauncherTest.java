@@ -3,12 +3,14 @@ package io.doudou.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 
+@Tag("thorough")
 class JavaLauncherTest {
 
     /** Prints its arguments, and needs one. */

@@ -16,6 +16,7 @@ import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A real server that speaks TLS, and demands a login by Spring Security. */
 @Timeout(120)
+@Tag("thorough")
 class EurekaLoginTest {
 
     private static final Service USERS =

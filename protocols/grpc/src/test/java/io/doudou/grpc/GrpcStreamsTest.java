@@ -27,6 +27,7 @@ import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -40,6 +41,7 @@ import java.util.stream.IntStream;
 
 /** Streams over gRPC between two Java programs, in all kinds of methods. */
 @Timeout(60)
+@Tag("thorough")
 class GrpcStreamsTest {
 
     private static final ServiceShapes SHAPES =

@@ -41,6 +41,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 
 /** Nodes whose streams are called over WebSocket: how they are chosen, trusted and lost. */
 @Timeout(60)
+@Tag("thorough")
 class SocketNodesTest {
 
     @AutoClose private final Opened opened = new Opened();

@@ -13,6 +13,7 @@ import io.doudou.contract.Contract;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 
 /** No forgotten step leaves a release without a contract. The transcript shows the usual way. */
+@Tag("thorough")
 class ContractReleaseTest {
 
     private static final String NAMES =

@@ -7,6 +7,7 @@ import io.doudou.codec.tree.TreeParser;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
@@ -23,6 +24,7 @@ import java.util.concurrent.TimeUnit;
 
 /** A service from a document has its defaults, errors and examples, and reports what it drops. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("thorough")
 class DocumentFactsTest {
 
     private final HttpClient http = HttpClient.newHttpClient();

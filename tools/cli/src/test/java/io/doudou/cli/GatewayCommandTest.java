@@ -8,6 +8,7 @@ import io.doudou.cli.shell.Program;
 import io.doudou.testkit.FreePort;
 import io.doudou.time.Ticker;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 
 /** {@code doudou gateway}, and the project of {@code doudou svc init --gateway}. */
 @Timeout(value = 5, unit = TimeUnit.MINUTES)
+@Tag("thorough")
 class GatewayCommandTest {
 
     @TempDir private Path folder;

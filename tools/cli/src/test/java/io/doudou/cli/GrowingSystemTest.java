@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A system gets shared types and libraries, and its routes move between services. */
+@Tag("thorough")
 class GrowingSystemTest {
 
     private static final String COURIERS =
@@ -107,7 +108,6 @@ class GrowingSystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void aServiceComesFromAnOpenApiDocument() throws IOException {
         Files.copy(Path.of("src/test/resources/documents/bikes.yaml"), root.resolve("bikes.yaml"));
 
@@ -133,7 +133,6 @@ class GrowingSystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void twoServicesWithOneRouteStopTheBuild() throws IOException {
         serveCouriers("kitchen", "id", "String");
         serveCouriers("delivery", "key", "String");
@@ -145,7 +144,6 @@ class GrowingSystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void aQueueMovesToAServiceThatLackedIt() throws IOException {
         var kitchen = Files.readString(main("kitchen"));
         var delivery = Files.readString(main("delivery"));
@@ -165,7 +163,6 @@ class GrowingSystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void aRouteMovesUnlessItChanges() throws IOException {
         succeeds("", "svc init orders");
         succeeds("orders", "add kitchen");
@@ -189,7 +186,6 @@ class GrowingSystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void theRowsOfATableMoveOnce() throws IOException {
         succeeds("", "svc init menu --db");
         succeeds("", "svc init bills --db");

@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -22,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 
 /** {@code svc http client} writes the interface of a service that has an OpenAPI document. */
+@Tag("thorough")
 class OpenApiClientCommandTest {
 
     private static final String DOCUMENT =

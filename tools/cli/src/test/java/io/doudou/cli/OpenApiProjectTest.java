@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** {@code svc init --from} writes tests for the service of a document, which pass at once. */
+@Tag("thorough")
 class OpenApiProjectTest {
 
     private static final Path DOCUMENTS = Path.of("src/test/resources/documents").toAbsolutePath();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.cli.shell.Outcome;
 import io.doudou.cli.shell.Program;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -17,6 +18,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** {@code svc run} in a repository in which each of several services has a folder. */
+@Tag("thorough")
 class SeveralServicesTest {
 
     @TempDir Path folder;

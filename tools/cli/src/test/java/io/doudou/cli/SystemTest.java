@@ -39,6 +39,7 @@ import java.util.Set;
 /**
  * Services that use each other: in a system, and as separate projects. The transcript has the rest.
  */
+@Tag("thorough")
 class SystemTest {
 
     private Path root;
@@ -245,7 +246,6 @@ class SystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void aCallerIsCompiledAgainAfterAnotherBuildHasChangedWhatItCalls() throws IOException {
         createSystem();
         shareConstant("catalog-api", "orders");
@@ -258,7 +258,6 @@ class SystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void aSeparateProjectIsBuiltWithThePresentSourcesOfItsNeighbour() throws IOException {
         doudou("", "svc init orders");
         doudou("", "svc init catalog");
@@ -277,7 +276,6 @@ class SystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void theRootPushesAndDeploysEachServiceBeforeItsCallers(@TempDir Path bin) throws IOException {
         createSystem();
         System.setProperty("doudou.image", "unused");
@@ -310,7 +308,6 @@ class SystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void aPackedServiceAndItsImageKnowThatTheSystemHasALogin() {
         var mark = "DOUDOU_PACKED_WITH_LOGIN";
         createSystem();

@@ -19,6 +19,7 @@ import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import java.util.stream.IntStream;
 
 /** {@code doudou trace} and {@code doudou cluster members} against a running cluster. */
 @Timeout(300)
+@Tag("thorough")
 class TraceTest {
 
     private static final System.Logger LOG = System.getLogger("com.shop");

@@ -3,6 +3,7 @@ package io.doudou.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.stream.Stream;
 
 /** {@code svc update} follows a changed document, and keeps all that was written by hand. */
+@Tag("thorough")
 class UpdateTest {
 
     private static final String BIRDS =

@@ -10,6 +10,7 @@ import io.doudou.cli.project.JavaFile;
 import io.doudou.cli.project.Project;
 import io.doudou.release.ReleaseNumber;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** {@code doudou upgrade} in builds as people write them. The transcript shows the usual case. */
+@Tag("thorough")
 class UpgradeTest {
 
     private static final String VERSION = Version.number();

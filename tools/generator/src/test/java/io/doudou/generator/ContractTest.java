@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The compiler compares the sources with the contract that was released. */
+@Tag("thorough")
 class ContractTest {
 
     private static final String IMPORTS =
@@ -439,7 +440,6 @@ class ContractTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    @Tag("thorough")
     void aFirstContractChangesNeitherTheGeneratedCodeNorItself(Path folder) throws IOException {
         var before = generate(folder);
         var sections = sections();

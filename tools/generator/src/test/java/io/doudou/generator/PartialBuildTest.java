@@ -10,6 +10,7 @@ import io.doudou.contract.Contract;
 import io.doudou.release.GeneratedFrom;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +24,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** An IDE compiles only the files that have changed, beside the classes of its last build. */
+@Tag("thorough")
 class PartialBuildTest {
 
     private static final Map<String, String> SOURCES =

@@ -2,6 +2,7 @@ package io.doudou.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Map;
 
 /** A broken reference drops only the parts that use it, not the whole document. */
+@Tag("thorough")
 class BrokenReferencesTest {
 
     private static final String DOCUMENT =

@@ -2,6 +2,7 @@ package io.doudou.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Cloud providers split a document into one file for each operation, model and response. */
+@Tag("thorough")
 class ManyFilesTest {
 
     /** As many kinds of resources as make 1,000 files. */

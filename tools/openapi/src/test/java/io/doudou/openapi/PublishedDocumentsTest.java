@@ -2,6 +2,7 @@ package io.doudou.openapi;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.Timeout.ThreadMode;
@@ -19,6 +20,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Constructs of the documents that large public APIs and their frameworks publish. */
+@Tag("thorough")
 class PublishedDocumentsTest {
 
     private static final String PETS =

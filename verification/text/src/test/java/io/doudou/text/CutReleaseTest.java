@@ -3,6 +3,7 @@ package io.doudou.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -11,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** {@code dev/cut-release} and {@code .ci/run}, with lanes that only note that they have run. */
+@Tag("thorough")
 class CutReleaseTest {
 
     private static final String LONG = "test --built long";

@@ -2,6 +2,7 @@ package io.doudou.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.util.Set;
@@ -12,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks that docs/reference/faults.md lists every fault code, because programs branch on them. */
+@Tag("thorough")
 class FaultsTest {
 
     /** The modules that serve and make calls; docs/reference/dao.md has those of databases. */

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -14,6 +15,7 @@ import java.nio.file.Path;
 import javax.tools.ToolProvider;
 
 /** Checks the step of {@code dev/package} that copies the manual into the zip. */
+@Tag("thorough")
 class ZipManualTest {
 
     @TempDir private static Path classes;

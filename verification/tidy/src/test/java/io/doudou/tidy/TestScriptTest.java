@@ -8,6 +8,7 @@ import io.doudou.testkit.process.Processes.Result;
 import io.doudou.text.SourceTree;
 
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -25,6 +26,7 @@ import java.util.spi.ToolProvider;
  * only prints its arguments.
  */
 @DisabledOnOs(OS.WINDOWS)
+@Tag("thorough")
 class TestScriptTest {
 
     @TempDir private Path folder;

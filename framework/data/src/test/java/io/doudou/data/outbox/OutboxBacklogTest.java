@@ -32,6 +32,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 /** The work that a backlog takes. The clock stands still, so that no poll adds to the counts. */
+@Tag("thorough")
 class OutboxBacklogTest {
 
     private static final int EVENTS = 2000;

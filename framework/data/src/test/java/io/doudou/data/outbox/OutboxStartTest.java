@@ -13,6 +13,7 @@ import io.doudou.testkit.Messaging;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +26,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /** Publishing to a new database, whose tables are not there yet. */
+@Tag("thorough")
 class OutboxStartTest {
 
     @TempDir private Path folder;

@@ -25,6 +25,7 @@ import io.doudou.option.Settings;
 import io.doudou.testkit.Messaging;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Files;
@@ -38,6 +39,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** What the queues of an outbox do about outages, crashes and absent subscribers. */
+@Tag("thorough")
 class QueueTroubleTest {
 
     private static final SubscriptionOptions BILLING = SubscriptionOptions.queue("billing");

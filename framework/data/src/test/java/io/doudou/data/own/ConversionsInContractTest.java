@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.comparison.Changes;
 import io.doudou.contract.Contract;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,6 +18,7 @@ import java.time.LocalDate;
 import java.util.Map;
 
 /** The contract notices when the stored values of a column get another meaning. */
+@Tag("thorough")
 class ConversionsInContractTest {
 
     private static final String CODES = "OPEN(1, \"o, /\"), SENT(2, \"s\")";

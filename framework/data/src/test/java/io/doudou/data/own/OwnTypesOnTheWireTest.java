@@ -17,6 +17,7 @@ import io.doudou.option.Settings;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -42,6 +43,7 @@ import java.util.concurrent.LinkedBlockingQueue;
  */
 @ParameterizedClass
 @ValueSource(booleans = {false, true})
+@Tag("thorough")
 class OwnTypesOnTheWireTest {
 
     @AutoClose private static final HttpClient HTTP = HttpClient.newHttpClient();

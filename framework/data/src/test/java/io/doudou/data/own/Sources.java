@@ -24,10 +24,16 @@ import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
+import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /** Compiles sources with the generator, by javac or by the compiler of Eclipse and VS Code. */
 record Sources(List<String> problems, ClassLoader loader) {
+
+    /** Shared, because indexing the libraries takes longer than most compilations. */
+    private static final StandardJavaFileManager FILES_OF_JAVAC =
+            ToolProvider.getSystemJavaCompiler()
+                    .getStandardFileManager(null, Locale.ENGLISH, UTF_8);
 
     private static final String IMPORTS =
             """
@@ -105,17 +111,14 @@ record Sources(List<String> problems, ClassLoader loader) {
                         : "-Xlint:all,-serial,-processing,-path");
         arguments.addAll(
                 List.of(options.length == 0 ? new String[] {"-Adoudou.defaults=0.5.0"} : options));
-        try (var manager = compiler.getStandardFileManager(null, Locale.ENGLISH, UTF_8)) {
-            var task =
-                    compiler.getTask(
-                            Writer.nullWriter(),
-                            manager,
-                            diagnostics,
-                            arguments,
-                            null,
-                            manager.getJavaFileObjectsFromPaths(paths));
-            task.setProcessors(List.of(new DoudouProcessor()));
-            task.call();
+        if (compiler instanceof EclipseCompiler) {
+            try (var files = compiler.getStandardFileManager(null, Locale.ENGLISH, UTF_8)) {
+                runTask(compiler, files, diagnostics, arguments, paths);
+            }
+        } else {
+            synchronized (FILES_OF_JAVAC) {
+                runTask(compiler, FILES_OF_JAVAC, diagnostics, arguments, paths);
+            }
         }
         return diagnostics.getDiagnostics().stream()
                 .filter(it -> it.getKind() != Diagnostic.Kind.NOTE)
@@ -131,6 +134,19 @@ record Sources(List<String> problems, ClassLoader loader) {
                                                 it.getLineNumber(),
                                                 it.getMessage(Locale.ENGLISH)))
                 .toList();
+    }
+
+    private static void runTask(
+            JavaCompiler compiler,
+            StandardJavaFileManager files,
+            DiagnosticCollector<JavaFileObject> diagnostics,
+            List<String> arguments,
+            List<Path> paths) {
+        var units = files.getJavaFileObjectsFromPaths(paths);
+        var task =
+                compiler.getTask(Writer.nullWriter(), files, diagnostics, arguments, null, units);
+        task.setProcessors(List.of(new DoudouProcessor()));
+        task.call();
     }
 
     Class<?> type(String name) throws ClassNotFoundException {

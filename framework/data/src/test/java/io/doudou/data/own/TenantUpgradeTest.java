@@ -45,6 +45,7 @@ import java.util.concurrent.TimeUnit;
  * Tables of 0.5.0 with rows get the keys and policies of 0.6.0, while a node of those defaults
  * writes.
  */
+@Tag("thorough")
 class TenantUpgradeTest {
 
     private static final Tenant ACME = Tenant.of("acme");

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import java.sql.SQLException;
 
 /** The contract on each database, and what only that database can get wrong. */
+@Tag("thorough")
 class HarmlessPlansTest {
 
     private static final String CENTS = "`DECIMAL`, `precision`: 38, `scale`: 2";

@@ -1,9 +1,11 @@
 package io.doudou.data.tenant;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Runs the contract on the embedded databases. */
 @ParameterizedClass
 @EnumSource(names = {"H2", "SQLITE"})
+@Tag("thorough")
 class IsolationTest extends IsolationContract {}

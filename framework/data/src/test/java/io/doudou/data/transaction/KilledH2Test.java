@@ -10,6 +10,7 @@ import io.doudou.data.schema.Tables;
 import io.doudou.option.Settings;
 import io.doudou.testkit.JavaLauncher;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /** The default database keeps each confirmed commit, and no part of another, through kill -9. */
+@Tag("thorough")
 class KilledH2Test {
 
     private static final int KILLS = 2;

@@ -9,6 +9,7 @@ import io.doudou.http.Call;
 import io.doudou.http.loop.Waiting;
 import io.doudou.http.socket.NodeResponse.Shape;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -25,6 +26,7 @@ import java.util.concurrent.locks.LockSupport;
 
 /** Small requests, which the calling thread writes without the event loop. */
 @Timeout(120)
+@Tag("thorough")
 class DirectRequestsTest extends RawNodeTest {
 
     /** So many requests of 8 KB are more than the buffers of Linux hold by default. */

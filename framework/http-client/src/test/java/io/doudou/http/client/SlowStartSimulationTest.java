@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.doudou.selector.Selector;
 import io.doudou.testkit.ManualTicker;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import java.util.Random;
 import java.util.Set;
 
 /** Simulates random arrivals at nodes with one core each, which serve their calls in order. */
+@Tag("thorough")
 class SlowStartSimulationTest {
 
     private static final long MILLI = 1_000_000;

@@ -10,6 +10,7 @@ import io.doudou.plugin.pem.PemFiles;
 import io.doudou.testkit.Certificate;
 
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 
+@Tag("thorough")
 class PemFilesTest {
 
     @TempDir private static Path folder;

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.function.DoubleSupplier;
 
 /** Load shedding in simulated time: when it must act, and when it must not. */
+@Tag("thorough")
 class AdaptiveGateTest {
 
     /** More find rarer failures: {@code -Dseeds=25}. */
@@ -195,7 +196,6 @@ class AdaptiveGateTest {
     }
 
     @Test
-    @Tag("thorough")
     void tenThousandSleepersAreServedAlthoughHalfOfTheirCallersLeave() {
         var run = new Simulation(1, Backend.unlimited());
         Runnable sleeper = () -> run.send(2 * SECOND, run.random.nextBoolean() ? PATIENT : 1900);
@@ -280,7 +280,6 @@ class AdaptiveGateTest {
 
     @ParameterizedTest
     @CsvSource({"200, 0.3", "800, 0.7"})
-    @Tag("thorough")
     void cheapAndExpensiveRequestsThatOnlySleepAreNotRefusedAfterAnOutage(
             int expensive, double share) {
         for (int seed = 0; seed < Math.max(20, SEEDS); seed++) {

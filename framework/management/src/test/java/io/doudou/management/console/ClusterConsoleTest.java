@@ -24,6 +24,7 @@ import io.doudou.testkit.FreePort;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -41,6 +42,7 @@ import java.util.stream.Stream;
  * has two nodes and fails. {@code mailer} only subscribes.
  */
 @Timeout(300)
+@Tag("thorough")
 class ClusterConsoleTest {
 
     private static final System.Logger LOG = System.getLogger("com.shop");

@@ -28,6 +28,7 @@ import io.doudou.testkit.FreePort;
 import io.doudou.time.Ticker;
 
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,6 +53,7 @@ import java.util.stream.Collectors;
 
 /** What a node does with the addresses in its registry, whatever is there. */
 @Timeout(300)
+@Tag("thorough")
 class PeersTest {
 
     private static final String KEY = "GDD_MANAGE_KEY=0123456789abcdef";

@@ -30,6 +30,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** The next migration follows from the earlier ones, and the developer's tables play no part. */
+@Tag("thorough")
 class MigrationFolderTest {
 
     private static final RecordDescription NOTE =

@@ -26,6 +26,7 @@ import java.util.stream.IntStream;
  * A record that was generated from a table describes exactly that table, with columns of all types:
  * the planner finds no difference.
  */
+@Tag("thorough")
 class RecordsOfTablesTest {
 
     @Test

@@ -30,6 +30,7 @@ import java.util.function.LongFunction;
  * rows in the database's own dump. A row that arrived after its record was written may be refused.
  * {@code -Ddoudou.fuzz.seed=7 -Ddoudou.fuzz.rounds=20} tries other schemas.
  */
+@Tag("thorough")
 class RoundTripTest {
 
     private static final long SEED = Long.getLong("doudou.fuzz.seed", 1);
