@@ -86,8 +86,10 @@ class PreviousExamplesTest {
 
         var result = maven(user, home, "-pl hello -Dtest=HelloTest " + AS_COMPILED);
 
-        assertThat(result.output()).contains("NoClassDefFound", "BUILD FAILURE");
         assertThat(result.status()).isNotZero();
+        assertThat(home.resolve("examples/hello/target/surefire-reports/TEST-hello.HelloTest.xml"))
+                .content()
+                .contains("NoClassDefFoundError");
     }
 
     /** With the options of that release's Maven, which leave out the tests that need servers. */
