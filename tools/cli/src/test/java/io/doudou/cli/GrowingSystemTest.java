@@ -7,7 +7,7 @@ import io.doudou.cli.table.ProjectTables;
 import io.doudou.data.DatabaseAddress;
 import io.doudou.option.Settings;
 import io.doudou.option.SettingsFiles;
-import io.doudou.system.LocalPostgres;
+import io.doudou.wiring.local.LocalPostgres;
 
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 
 /** A system gets shared types and libraries, and its routes move between services. */
+@Tag("thorough")
 class GrowingSystemTest {
 
     private static final String COURIERS =
@@ -107,7 +108,6 @@ class GrowingSystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void aServiceComesFromAnOpenApiDocument() throws IOException {
         Files.copy(Path.of("src/test/resources/documents/bikes.yaml"), root.resolve("bikes.yaml"));
 
@@ -133,7 +133,6 @@ class GrowingSystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void twoServicesWithOneRouteStopTheBuild() throws IOException {
         serveCouriers("kitchen", "id", "String");
         serveCouriers("delivery", "key", "String");
@@ -145,7 +144,6 @@ class GrowingSystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void aQueueMovesToAServiceThatLackedIt() throws IOException {
         var kitchen = Files.readString(main("kitchen"));
         var delivery = Files.readString(main("delivery"));
@@ -165,7 +163,6 @@ class GrowingSystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void aRouteMovesUnlessItChanges() throws IOException {
         succeeds("", "svc init orders");
         succeeds("orders", "add kitchen");
@@ -189,7 +186,6 @@ class GrowingSystemTest {
     }
 
     @Test
-    @Tag("thorough")
     void theRowsOfATableMoveOnce() throws IOException {
         succeeds("", "svc init menu --db");
         succeeds("", "svc init bills --db");

@@ -2,7 +2,7 @@ package io.doudou.generator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.contract.Changes;
+import io.doudou.comparison.Changes;
 import io.doudou.contract.Contract;
 import io.doudou.contract.Section;
 
@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** The compiler compares the sources with the contract that was released. */
+@Tag("thorough")
 class ContractTest {
 
     private static final String IMPORTS =
@@ -439,7 +440,6 @@ class ContractTest {
 
     @ParameterizedTest
     @MethodSource("samples")
-    @Tag("thorough")
     void aFirstContractChangesNeitherTheGeneratedCodeNorItself(Path folder) throws IOException {
         var before = generate(folder);
         var sections = sections();

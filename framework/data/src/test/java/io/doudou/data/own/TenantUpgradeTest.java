@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.call.Tenant;
-import io.doudou.contract.Changes;
+import io.doudou.comparison.Changes;
 import io.doudou.contract.Contract;
 import io.doudou.data.ConstraintViolated;
 import io.doudou.data.Database;
@@ -45,6 +45,7 @@ import java.util.concurrent.TimeUnit;
  * Tables of 0.5.0 with rows get the keys and policies of 0.6.0, while a node of those defaults
  * writes.
  */
+@Tag("thorough")
 class TenantUpgradeTest {
 
     private static final Tenant ACME = Tenant.of("acme");
