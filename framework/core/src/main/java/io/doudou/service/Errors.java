@@ -13,11 +13,14 @@ import java.lang.annotation.Target;
  * Uses a custom record as the body of error responses, instead of problem details (RFC 9457). This
  * also covers unknown paths and other requests that reach no method; for those, the first service
  * in the program with this annotation decides.
+ *
+ * <p>On the class that calls {@code Gateway.on}, it gives that form to the errors that the gateway
+ * writes itself, such as the 401 for a missing token.
  */
 @Api
 @Documented
 @Target(ElementType.TYPE)
-@Retention(RetentionPolicy.CLASS)
+@Retention(RetentionPolicy.RUNTIME)
 public @interface Errors {
 
     /** The record. */

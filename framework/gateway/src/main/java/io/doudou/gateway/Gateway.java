@@ -21,13 +21,15 @@ public final class Gateway {
     /**
      * Adds the gateway to an application that has not started. The application's filters and logins
      * apply to forwarded requests too. All routes that it serves itself are on the public port, and
-     * win over those of services.
+     * win over those of services. With {@link io.doudou.service.Errors} on the calling class, the
+     * gateway's own errors have that form.
      *
      * @return the same application
      * @throws IllegalArgumentException if it is a gateway already, or a setting is invalid
      */
     public static Application on(Application application) {
         var assembly = application.use(new Assembly(application.settings()));
-        return application.serve(assembly.ownRoutes());
+        var own = assembly.ownRoutes();
+        return application.serve(OwnErrors.ofCaller().map(own::errors).orElse(own));
     }
 }

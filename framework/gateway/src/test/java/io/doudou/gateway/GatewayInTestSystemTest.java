@@ -37,7 +37,19 @@ class GatewayInTestSystemTest {
     }
 
     @Test
-    void theGatewayRefusesInTheFormOfTheCompany() throws Exception {
+    void theAnnotationOnItsClassGivesTheGatewayTheFormOfTheCompany() throws Exception {
+        try (var log = new LogLines(GatewayRoutes.class);
+                var shop = TestSystem.of(GatewayInTestSystemTest::menu, ShopDoor::open)) {
+            assertThat(get(shop.address() + "/tea")).startsWith("401 {\"error\":");
+            assertThat(get(shop.address() + "/coffee"))
+                    .isEqualTo("404 {\"error\":\"route.unknown\"}");
+            log.await("route added");
+            assertThat(log.with("has @Errors")).isEmpty();
+        }
+    }
+
+    @Test
+    void soDoesAnInterfaceThatTheGatewayServes() throws Exception {
         try (var log = new LogLines(GatewayRoutes.class);
                 var shop =
                         TestSystem.of(
@@ -56,7 +68,8 @@ class GatewayInTestSystemTest {
     void aGatewayWithoutThatFormSaysHowToGetIt() throws Exception {
         try (var log = new LogLines(GatewayRoutes.class);
                 var _ = TestSystem.of(GatewayInTestSystemTest::menu, Gateway::on)) {
-            assertThat(log.await("menu has @Errors").getMessage()).contains("DoorErrorsRoutes.of");
+            assertThat(log.await("menu has @Errors").getMessage())
+                    .contains("on the gateway's class Main");
         }
     }
 

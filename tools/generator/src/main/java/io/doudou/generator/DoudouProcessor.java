@@ -4,6 +4,7 @@ import io.doudou.contract.MigrationVersions;
 import io.doudou.generator.read.Annotations;
 import io.doudou.generator.read.EclipseElements;
 import io.doudou.generator.read.FingerprintFiles;
+import io.doudou.generator.read.GatewayErrorsReader;
 import io.doudou.generator.read.JsonRecordReader;
 import io.doudou.generator.read.Nesting;
 import io.doudou.generator.read.OutdatedTypes;
@@ -172,6 +173,9 @@ public final class DoudouProcessor extends AbstractProcessor {
             Set<? extends TypeElement> annotations, RoundEnvironment round) {
         var types = new LinkedHashSet<TypeElement>();
         progress.takeDeferred().forEach(name -> types.add(elements().getTypeElement(name)));
+        sourcesOf(round).stream()
+                .filter(type -> GatewayErrorsReader.appliesTo(type, elements()))
+                .forEach(types::add);
         for (var annotation : annotations) {
             if (!HANDLED_ANNOTATIONS.contains(annotation.getQualifiedName().toString())) {
                 continue;
@@ -243,6 +247,7 @@ public final class DoudouProcessor extends AbstractProcessor {
 
     private void generate(TypeElement type, TypeGenerator generator) throws IOException {
         if (type.getKind().isInterface()
+                || GatewayErrorsReader.appliesTo(type, elements())
                 || Annotations.has(type, TypeGenerator.TABLE)
                 || Annotations.has(type, JsonRecordReader.ANNOTATION)) {
             defaults.writeForType(type, generator.options().defaults());

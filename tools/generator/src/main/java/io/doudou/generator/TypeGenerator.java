@@ -7,6 +7,7 @@ import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Topics;
 import io.doudou.generator.read.Annotations;
 import io.doudou.generator.read.FingerprintFiles;
+import io.doudou.generator.read.GatewayErrorsReader;
 import io.doudou.generator.read.ImplementationReader;
 import io.doudou.generator.read.JsonRecordReader;
 import io.doudou.generator.read.ModelReader;
@@ -77,6 +78,8 @@ record TypeGenerator(
             processService(type);
         } else if (Annotations.has(type, TABLE)) {
             processTable(type);
+        } else if (GatewayErrorsReader.appliesTo(type, elements())) {
+            processGatewayErrors(type);
         } else if (!isBuildable && !isJson) {
             processTopics(type);
         }
@@ -165,6 +168,16 @@ record TypeGenerator(
         if (shapes.isPresent()) {
             writeCode(javaWriter(type).write(service, shapes.get(), contract.section(type)), type);
             writeDocuments(service, type);
+        }
+    }
+
+    private void processGatewayErrors(TypeElement type) throws IOException {
+        var reader = new GatewayErrorsReader(elements(), options, reporter.sources());
+        var service = reader.read(type);
+        if (!defers(reader, type)
+                && reportAll(reader, List.of(), type)
+                && service.settings().errors().isPresent()) {
+            writeCode(List.of(javaWriter(type).writeGatewayErrors(service)), type);
         }
     }
 

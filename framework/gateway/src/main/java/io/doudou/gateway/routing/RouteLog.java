@@ -42,7 +42,7 @@ final class RouteLog {
             awaitsErrorForm = false;
             LOG.log(
                     Level.WARNING,
-                    "%s has @Errors, but the gateway's own errors, such as a 401, are problem documents; in the gateway's project, declare @Service(\"gateway\") @Errors(YourError.class) interface DoorErrors {}, and call app.serve(DoorErrorsRoutes.of(new DoorErrors() {}))"
+                    "%s has @Errors, but the gateway's own errors, such as a 401, are problem documents; write the same @Errors on the gateway's class Main; a system gets one with: doudou svc init gateway --gateway"
                             .formatted(service.name()));
         }
     }

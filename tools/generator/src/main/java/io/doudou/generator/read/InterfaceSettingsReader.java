@@ -17,7 +17,7 @@ import javax.lang.model.util.ElementFilter;
 /** Reads the interface-level annotations that apply to all methods. */
 final class InterfaceSettingsReader {
 
-    private static final String ERRORS = "io.doudou.service.Errors";
+    static final String ERRORS = "io.doudou.service.Errors";
     private static final String VERSION = "io.doudou.service.Version";
     private static final String PATH = "io.doudou.service.Path";
     private static final String REMOTE = "io.doudou.service.Remote";

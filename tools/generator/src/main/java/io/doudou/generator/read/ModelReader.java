@@ -15,7 +15,8 @@ import javax.lang.model.util.Elements;
 
 /** Reads one annotated type into the model, and collects its problems. Single-use. */
 public abstract sealed class ModelReader
-        permits ImplementationReader,
+        permits GatewayErrorsReader,
+                ImplementationReader,
                 JsonRecordReader,
                 PackedReader,
                 ServiceReader,

@@ -39,6 +39,8 @@ final class UsedTypes {
     static SortedMap<String, TypeElement> of(TypeElement owner) {
         var search = new UsedTypes();
         search.add(owner);
+        // Of a gateway's class, only the record that it names counts.
+        Annotations.find(owner, GatewayErrorsReader.ANNOTATION).ifPresent(search::add);
         while (!search.waiting.isEmpty()) {
             search.visit(search.waiting.pop());
         }

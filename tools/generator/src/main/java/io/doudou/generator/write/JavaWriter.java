@@ -126,6 +126,16 @@ public final class JavaWriter {
         return file(contract, names, new JsonRecordWriter(contract, names).write());
     }
 
+    /**
+     * Generates the codecs for a gateway's class with {@code @Errors}, and the form that uses them.
+     */
+    public SourceText writeGatewayErrors(Service contract) {
+        var names = new CodecNames(contract);
+        var codecs = new CodecsWriter(contract, names).write().toBuilder();
+        return file(
+                contract, names, codecs.addMethod(ErrorFormCode.method(contract, names)).build());
+    }
+
     /** Generates the builder of a {@code @Buildable} record. */
     public SourceText writeBuilder(TypeElement record) {
         var packageName = ClassName.get(record).packageName();
