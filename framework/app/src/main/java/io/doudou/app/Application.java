@@ -509,7 +509,11 @@ public final class Application implements AutoCloseable, ServiceClients {
                 .<Broker>map(
                         tracing ->
                                 new TracedBroker(
-                                        tracing, observers.recorder(), brokerName(), broker))
+                                        tracing,
+                                        observers.recorder(),
+                                        brokerName(),
+                                        broker,
+                                        wiring.ofEvents()))
                 .orElse(broker);
     }
 

@@ -18,14 +18,21 @@ import io.doudou.time.Ticker;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * A broker decorator that records a span for each publication and delivery. The trace travels in
  * the message headers, as it does without tracing.
  *
  * @param name of the broker in settings
+ * @param topics gets that of each event that is sent
  */
-record TracedBroker(Tracing tracing, Optional<NodeRecorder> recorder, String name, Broker broker)
+record TracedBroker(
+        Tracing tracing,
+        Optional<NodeRecorder> recorder,
+        String name,
+        Broker broker,
+        Consumer<String> topics)
         implements Broker, PublisherAware {
 
     private static final ScopedValue<Tracing.Span> DELIVERY = ScopedValue.newInstance();
@@ -50,6 +57,7 @@ record TracedBroker(Tracing tracing, Optional<NodeRecorder> recorder, String nam
 
     @Override
     public void publish(String topic, Message message) {
+        topics.accept(topic);
         traced(
                 new Tracing.Published(name, topic),
                 () -> {
@@ -60,6 +68,7 @@ record TracedBroker(Tracing tracing, Optional<NodeRecorder> recorder, String nam
 
     @Override
     public Handover publishToQueues(String topic, Message message) {
+        topics.accept(topic);
         return traced(
                 new Tracing.Published(name, topic), () -> broker.publishToQueues(topic, message));
     }
@@ -77,7 +86,8 @@ record TracedBroker(Tracing tracing, Optional<NodeRecorder> recorder, String nam
                                 recorder.get().deliveries(topic, options.queue(), receiver),
                                 recorder,
                                 name,
-                                broker)
+                                broker,
+                                topics)
                         : this;
         return broker.subscribe(
                 topic,
@@ -151,6 +161,7 @@ record TracedBroker(Tracing tracing, Optional<NodeRecorder> recorder, String nam
 
         @Override
         public Verdict deliver(Member member, Message message, Progress progress) {
+            owner.topics.accept(member.topic());
             return owner.traced(
                     new Tracing.Published(owner.name, member.topic()),
                     () -> direct.deliver(member, message, progress));

@@ -2,6 +2,7 @@ package io.doudou.app;
 
 import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
+import io.doudou.broker.DeadLetter;
 import io.doudou.contract.Contract;
 import io.doudou.contract.WiringLine;
 import io.doudou.contract.WiringLine.Kind;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -33,6 +36,8 @@ final class WiringCheck implements Feature {
 
     /** A program may compute any number of names. */
     private static final int LINES_MAX = 100;
+
+    private static final int TOPICS_MAX = 10_000;
 
     private final Supplier<Optional<WiredLinks>> wired;
     private final Subscriptions subscriptions;
@@ -87,6 +92,25 @@ final class WiringCheck implements Feature {
         if (links.isPresent() && !links.get().publishes(topic)) {
             report(Kind.PUBLISHES.of(topic));
         }
+    }
+
+    /**
+     * Returns a check for the topic of each event that the running program's broker sends. Code
+     * that calls the broker itself has made no publisher.
+     */
+    Consumer<String> ofEvents() {
+        var links = wired.get();
+        var checked = ConcurrentHashMap.<String>newKeySet();
+        return topic -> {
+            if (links.isPresent()
+                    && !checked.contains(topic)
+                    && checked.size() < TOPICS_MAX
+                    && checked.add(topic)
+                    && !DeadLetter.isTopic(topic)
+                    && !links.get().publishes(topic)) {
+                report(Kind.PUBLISHES.of(topic));
+            }
+        };
     }
 
     void noteSubscriber() {

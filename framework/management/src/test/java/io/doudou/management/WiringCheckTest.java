@@ -3,7 +3,9 @@ package io.doudou.management;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.app.Application;
+import io.doudou.broker.DeadLetter;
 import io.doudou.broker.Listeners;
+import io.doudou.broker.Message;
 import io.doudou.broker.Publisher;
 import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonReader;
@@ -29,6 +31,9 @@ import java.util.Map;
 /** A running program names what its system has not wired it for, and keeps serving. */
 class WiringCheckTest {
 
+    private static final String WIRED =
+            "calls=stock,public,publishes=packed,receives=sold,receives=sold=mail,serves=depot";
+
     @Test
     void eachMissingLineIsInTheLogAndInHealth() throws Exception {
         try (var log = new LogLines(Application.class);
@@ -49,13 +54,21 @@ class WiringCheckTest {
         }
     }
 
+    @Test
+    void anEventThatALibrarySendsWithoutAPublisherIsNamed() throws Exception {
+        try (var app = depot(WIRED)) {
+            app.broker().publish("packed", Message.of("7"));
+            app.broker().publish(DeadLetter.topic("sold"), Message.of("7"));
+            assertThat(get(app, "/health").body()).doesNotContain("wiring");
+
+            app.broker().publish("audited", Message.of("7"));
+
+            assertThat(get(app, "/health").body()).contains("contract: also publishes audited");
+        }
+    }
+
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "",
-                "calls=stock,public,publishes=packed,receives=sold,receives=sold=mail,serves=depot",
-                "calls=*,public,publishes=*,receives=*,serves=*"
-            })
+    @ValueSource(strings = {"", WIRED, "calls=*,public,publishes=*,receives=*,serves=*"})
     void aProgramThatIsWiredForAllOrIsInNoSystemReportsNothing(String wiring) throws Exception {
         try (var app = depot(wiring)) {
             assertThat(get(app, "/health").body())

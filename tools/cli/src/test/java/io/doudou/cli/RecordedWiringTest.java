@@ -98,12 +98,16 @@ class RecordedWiringTest {
                 .extracting("queue")
                 .containsExactly("desk");
         assertThat(warningsOfATest()).isEmpty();
-        assertThat(succeeds("svc contract")).doesNotContain("withdraws nothing");
+        assertThat(succeeds("svc contract"))
+                .doesNotContain("withdraws nothing", "names no service");
 
         edit(contract("desk"), "never receives sold", "never receives slod");
+        edit(contract("desk"), "also calls stock", "also calls billing\nalso calls stok");
 
         assertThat(succeeds("svc contract"))
-                .contains("\"never receives slod mail\" withdraws nothing");
+                .contains("\"never receives slod mail\" withdraws nothing")
+                .containsPattern("warning: \"also calls stok\" .* did you mean stock")
+                .containsPattern("(?m)^  \"also calls billing\" .* names no service");
     }
 
     @Test

@@ -147,6 +147,23 @@ class RenderTest {
     }
 
     @Test
+    void anAddressInTheCodeIsNamedUntilTheContractHasItsCall(@TempDir Path other)
+            throws IOException {
+        var clone = depot.copyTo(other.resolve("depot"));
+        clone.edit(
+                "stock/src/main/java/depot/stock/service/Main.java",
+                "return app",
+                "java.net.URI.create(\"http://desk/\" + app.hashCode()); $0");
+        assertThat(clone.succeeds("prod", "", "svc render"))
+                .containsPattern("the class Main has the address of desk, .* also calls desk");
+
+        clone.edit("stock/src/main/resources/doudou.contract", "\nend", "also calls desk$0");
+        clone.succeeds("", "", "svc contract");
+
+        assertThat(clone.succeeds("prod", "", "svc render")).doesNotContain("has the address");
+    }
+
+    @Test
     void aCloneWithoutTheProfileCannotChangeTheSettings() throws IOException {
         Files.delete(depot.root().resolve(".env.prod"));
 

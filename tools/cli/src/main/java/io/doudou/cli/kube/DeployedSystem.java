@@ -1,5 +1,7 @@
 package io.doudou.cli.kube;
 
+import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.Module;
 import io.doudou.codec.tree.Json;
 import io.doudou.system.SystemKeys;
 import io.doudou.system.SystemModel;
@@ -8,6 +10,7 @@ import io.doudou.system.SystemProgram;
 import io.doudou.system.SystemProgram.Trait;
 import io.doudou.system.Wiring;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -314,6 +317,18 @@ public record DeployedSystem(
                     });
         }
         return warnings;
+    }
+
+    /** The same for the string constants of the classes in a folder. */
+    List<String> warningsOfAddressesIn(Path classes) {
+        var texts = new TreeMap<String, String>();
+        for (var file : Module.files(classes, ".class")) {
+            texts.merge(
+                    "the class " + String.valueOf(file.getFileName()).replaceFirst("[$.].*", ""),
+                    new String(FileTree.read(file), StandardCharsets.ISO_8859_1),
+                    String::concat);
+        }
+        return warningsOfAddresses(texts);
     }
 
     private Optional<String> lack(SystemProgram other, KubeObject workload) {

@@ -193,6 +193,8 @@ public final class Rendering {
         warnings.addAll(settings.fileWarnings());
         warnings.addAll(misspelt);
         system.ifPresent(it -> warnings.addAll(it.warningsOfAddresses(ownValues())));
+        system.ifPresent(
+                it -> warnings.addAll(it.warningsOfAddressesIn(program.ownClasses().getFirst())));
         var ignored = settings.ignored().stream().filter(settings::isChosen).toList();
         if (!ignored.isEmpty()) {
             warnings.add(

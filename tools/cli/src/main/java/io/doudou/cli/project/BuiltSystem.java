@@ -3,6 +3,7 @@ package io.doudou.cli.project;
 import io.doudou.cli.shell.Terminal;
 import io.doudou.contract.MovedRoute;
 import io.doudou.contract.WiringLine;
+import io.doudou.option.MisspeltSettings;
 import io.doudou.option.Settings;
 import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
@@ -154,7 +155,47 @@ public final class BuiltSystem {
             throw new Failure("a gateway could not route this system", model.conflicts());
         }
         model.gaps().forEach(terminal::warning);
-        repository.whole().programsBelow(folder.root()).forEach(it -> checkWithdrawn(it, terminal));
+        for (var program : repository.whole().programsBelow(folder.root())) {
+            checkWithdrawn(program, terminal);
+            checkAddedCalls(program, model, terminal);
+        }
+    }
+
+    /**
+     * After a slip in such a line, no policy admits the call that it means. A name that is like no
+     * other may be right, because a registry also has services outside the system.
+     */
+    private static void checkAddedCalls(Module program, SystemModel model, Terminal terminal) {
+        var services =
+                model.programs().stream().flatMap(it -> it.services().stream()).sorted().toList();
+        for (var line : ModuleContract.released(program.folder()).wiring()) {
+            if (line.source() != WiringLine.Source.ALSO
+                    || line.kind() != WiringLine.Kind.CALLS
+                    || line.name().equals(WiringLine.ANY)
+                    || services.contains(line.name())) {
+                continue;
+            }
+            var finding =
+                    "\"%s\" in the doudou.contract of %s names no service of this system"
+                            .formatted(line.text(), nameOf(program.folder()));
+            meant(line.name(), services, model)
+                    .ifPresentOrElse(
+                            it -> terminal.warning(finding + "; did you mean " + it + "?"),
+                            () ->
+                                    terminal.line(
+                                            terminal.dim("  " + finding + ", and so opens none")));
+        }
+    }
+
+    /** The service of the program with this name, or one whose name is similar. */
+    private static Optional<String> meant(String name, List<String> services, SystemModel model) {
+        return model.program(name)
+                .flatMap(it -> it.services().stream().sorted().findFirst())
+                .or(() -> services.stream().filter(it -> isSlip(name, it)).findFirst());
+    }
+
+    private static boolean isSlip(String written, String meant) {
+        return !MisspeltSettings.among(List.of(written), List.of(meant)).isEmpty();
     }
 
     /** After a slip in such a line, the queue or the call that it means stays. */
