@@ -3,6 +3,7 @@ package io.doudou.cli;
 import io.doudou.cli.feature.EnvText;
 import io.doudou.cli.feature.Feature;
 import io.doudou.cli.feature.Features;
+import io.doudou.cli.feature.IgnoredFiles;
 import io.doudou.cli.feature.Library;
 import io.doudou.cli.feature.PomText;
 import io.doudou.cli.feature.Variable;
@@ -51,9 +52,20 @@ final class Addition {
     }
 
     void add(List<Feature> features) {
+        features.forEach(this::ignoreFilesOf);
         add(
                 features.stream().flatMap(each -> each.libraries().stream()).distinct().toList(),
                 features.stream().flatMap(each -> each.variables().stream()).toList());
+    }
+
+    private void ignoreFilesOf(Feature feature) {
+        var ignored = new IgnoredFiles(project.home());
+        ignored.missingFor(feature)
+                .ifPresent(
+                        line -> {
+                            write(ignored.file(), ignored.with(line));
+                            report(line, ignored.file());
+                        });
     }
 
     void add(List<Library> libraries, List<Variable> variables) {

@@ -94,6 +94,19 @@ class AddTest {
     }
 
     @Test
+    void gitIgnoresTheFilesOfAnEmbeddedDatabase() throws IOException {
+        var shop = pom("shop", MAIN);
+        Files.writeString(shop.resolve(".gitignore"), "target/\r\n.env");
+
+        assertThat(succeeding(shop, "add", "h2")).contains("added /data/ to .gitignore");
+        assertThat(succeeding(shop, "add", "h2")).contains("nothing to add");
+        succeeding(shop, "add", "sqlite");
+
+        assertThat(Files.readString(shop.resolve(".gitignore")))
+                .isEqualTo("target/\r\n.env\r\n/data/\r\n*.db*\r\n");
+    }
+
+    @Test
     void aMissingFileOfSettingsBeginsAsTheExample() throws IOException {
         var shop = pom("shop", "");
         Files.writeString(shop.resolve(".env.example"), "GDD_HOST=127.0.0.1\n");

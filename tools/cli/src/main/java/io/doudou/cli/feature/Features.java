@@ -61,8 +61,7 @@ public final class Features {
                             .needs(MARIADB, FLYWAY_MYSQL.onlyWith(FLYWAY)),
                     data("sqlite", "tables in a SQLite file")
                             .needs(SQLITE)
-                            .sets("GDD_DB_URL=jdbc:sqlite:PROJECT.db?foreign_keys=true")
-                            .then("Add *.db* to .gitignore."),
+                            .sets("GDD_DB_URL=jdbc:sqlite:PROJECT.db?foreign_keys=true"),
                     Feature.of(
                                     "flyway migrations",
                                     "database migrations at startup",
