@@ -111,7 +111,7 @@ final class Migration implements Callable<Integer> {
         var migrations =
                 new MigrationFolder(project.mainModule().resources(), context.environment());
         var proposal = migrations.propose(tables, terms);
-        for (var file : migrations.write(words, proposal.steps())) {
+        for (var file : migrations.write(words, proposal)) {
             terminal.line(terminal.green("  wrote ") + project.relativePath(file));
         }
         var report = new DdlReport(terminal, proposal);

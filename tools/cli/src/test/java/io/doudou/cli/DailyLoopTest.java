@@ -87,6 +87,49 @@ class DailyLoopTest {
         }
     }
 
+    @Tag("system")
+    @ParameterizedTest
+    @ValueSource(strings = {"h2", "postgresql"})
+    void callsWaitWhileAMigrationIsAppliedOrTakenBack(String kind) throws Exception {
+        begin(kind);
+        var processes = running.children();
+        var failures = new ArrayList<String>();
+
+        for (var column : List.of("tag", "label")) {
+            project.write("V2__tag.sql", adding(column));
+            Eventually.eventually(
+                    Duration.ofMinutes(3),
+                    () -> {
+                        var response = running.get("notes", values(COLUMNS));
+                        if (!response.startsWith("200 ")) {
+                            failures.add(response);
+                        }
+                        return response.contains("[id, " + column + "]");
+                    });
+        }
+
+        assertThat(failures).as(running.output()).isEmpty();
+        assertThat(running.children()).isEqualTo(processes);
+    }
+
+    @Tag("long")
+    @Test
+    void aProgramThatLeavesItsDatabaseOpenGetsANewProcessForAMigration() throws Exception {
+        begin("h2");
+        var main = project.source("Main");
+        Files.writeString(
+                main,
+                Files.readString(main).replace("app.use(", "(").replace("changed ", "wrote "));
+        await("update note set id = 1", "wrote 1");
+
+        add();
+        awaitSchema();
+        edit(0);
+        awaitSchema();
+
+        await(ROWS, "[1]");
+    }
+
     private void take(Step step, Random random) throws Exception {
         int any = random.nextInt(files.size());
         switch (step) {
@@ -171,7 +214,7 @@ class DailyLoopTest {
                         + " public record PowerRow(@Id int note, String name) {}");
         project.declare("");
         assertThat(project.run("ddl migration children --allow-drop").status()).isZero();
-        await(COLUMNS, "[id]");
+        await("select count(*) from power", "[0]");
 
         var generated =
                 Files.readString(project.resources().resolve("db/migration/V3__children.sql"));
@@ -184,10 +227,10 @@ class DailyLoopTest {
         await("select power from note", "[flight]");
 
         project.write(
-                "V3__children.sql",
-                "create table old as select * from note;\n"
-                        + generated
-                        + "insert into power select id, power from old;");
+                "V3__children.sql", generated + "insert into power select id, power from note;");
+        await("select name from power", "[flight]");
+        assertThat(project.run("ddl migration drop_power --allow-drop").status()).isZero();
+        await(COLUMNS, "[id]");
         await("select name from power", "[flight]");
     }
 
@@ -277,7 +320,10 @@ class DailyLoopTest {
     }
 
     private void await(String sql, String result) throws InterruptedException {
-        running.awaitResponse(
-                "notes", "/values?sql=" + URLEncoder.encode(sql, StandardCharsets.UTF_8), result);
+        running.awaitResponse("notes", values(sql), result);
+    }
+
+    private static String values(String sql) {
+        return "/values?sql=" + URLEncoder.encode(sql, StandardCharsets.UTF_8);
     }
 }

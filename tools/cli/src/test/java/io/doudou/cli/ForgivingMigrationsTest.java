@@ -125,6 +125,30 @@ class ForgivingMigrationsTest {
         startsWith("id, coupon, present", "1");
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"h2", "postgresql"})
+    void anEditOfCommentsOrWhiteSpaceKeepsTheRowsButOneInAStringDoesNot(String kind)
+            throws Exception {
+        create(kind);
+        start();
+        sql("insert into note values (1)");
+        project.write("V02__tag.sql", "alter table note add tag varchar(9) default 'a -- b';");
+        start();
+        sql("insert into note (id) values (2)");
+
+        project.write(
+                "V1__first.sql",
+                "-- notes\r\ncreate table note(\n\tid int /* key */ primary key\n);");
+        project.write(
+                "V02__tag.sql", "alter table note\n  add tag varchar(9) default 'a -- b'; -- x");
+        startsWith("id, tag", "1, 2");
+        assertThat(output.toString()).contains("kept the rows").doesNotContain("took back");
+
+        // The copy from before the second migration has the first one's earlier text.
+        project.write("V02__tag.sql", "alter table note add tag varchar(9) default 'a  -- b';");
+        startsWith("id, tag", "1");
+    }
+
     @Test
     void theHalfMigrationOfAKilledServiceIsTakenBack() throws Exception {
         create("h2");
@@ -142,7 +166,7 @@ class ForgivingMigrationsTest {
         start();
         sql("insert into note values (1)");
         for (int save = 0; save < 5; save++) {
-            project.write("V1__first.sql", MigratingProject.FIRST + " -- " + save);
+            project.write("V1__first.sql", MigratingProject.FIRST + adding("c" + save));
             start();
         }
 
@@ -206,6 +230,75 @@ class ForgivingMigrationsTest {
         var packed = project.run("svc pack --no-cache");
         assertThat(packed.status()).as(packed.output()).isZero();
         assertThat(packed.output()).doesNotContain("migration");
+    }
+
+    @Test
+    void tablesWithoutAnyMigrationAreNotPackedUnlessSomethingElseMakesThem() throws Exception {
+        create("h2");
+        FileTree.delete(project.resources().resolve("db"));
+        var settings = project.home().resolve(".env");
+        assertThat(pack(1)).contains("has no migration", "doudou ddl migration");
+
+        Files.writeString(settings, "");
+        assertThat(pack(1)).contains("no migration of notes creates note", "doudou add flyway");
+        var pom = project.home().resolve("pom.xml");
+        var newest = Files.readString(pom);
+        Files.writeString(settings, "GDD_DB_MIGRATE=false");
+        assertThat(pack(0)).doesNotContain("no migration");
+
+        Files.writeString(settings, "");
+        var main = Files.readString(project.source("Main"));
+        var update = "io.doudou.data.schema.Tables.update(database, NoteRow.class);";
+        Files.writeString(project.source("Main"), main.replace("NoteRowDao.of(database);", update));
+        assertThat(pack(0)).doesNotContain("no migration");
+
+        Files.writeString(project.source("Main"), main);
+        var written = Files.getLastModifiedTime(pom);
+        Files.writeString(pom, newest.replaceFirst("(<doudou.defaults>)[^<]*", "$10.5.0"));
+        Files.setLastModifiedTime(pom, written);
+        assertThat(pack(0)).contains("warning: no migration of notes creates note");
+    }
+
+    @Test
+    void aListThatBecomesChildrenIsNotDroppedBeforeItsCopyAndTheFileSaysWhereThatGoes()
+            throws Exception {
+        create("h2");
+        project.remove("V1__first.sql");
+        project.declare(", @Nullable String powers");
+        assertThat(project.run("ddl migration first").status()).isZero();
+        start();
+        sql("insert into note values (1, 'flight')");
+
+        FileTree.write(
+                project.source("Skill"),
+                "package notes.service; public record Skill(String name) {}");
+        project.declare(", @OneToMany java.util.List<Skill> skills");
+        assertThat(project.run("ddl migration skills --allow-drop").status()).isZero();
+        var file = project.resources().resolve("db/migration/V2__skills.sql");
+        var generated = Files.readString(file);
+        assertThat(generated)
+                .containsSubsequence(
+                        "create table", "-- copy the values of note.powers into note_skills here");
+        start();
+        assertThat(sql("select powers from note")).isEqualTo("flight");
+        var open = "no migration copies the values of note.powers into note_skills";
+        assertThat(pack(0)).contains(open);
+        assertThat(project.run("ddl migration next").output()).contains(open);
+
+        Files.writeString(
+                file,
+                generated
+                        + "insert into note_skills (note_id, position, name) select id, 0, powers"
+                        + " from note;");
+        assertThat(project.run("ddl migration drop --allow-drop").output()).doesNotContain(open);
+        startsWith("id", "1");
+        assertThat(sql("select name from note_skills")).isEqualTo("flight");
+    }
+
+    private String pack(int status) {
+        var run = project.run("svc pack --no-cache");
+        assertThat(run.status()).as(run.output()).isEqualTo(status);
+        return run.output();
     }
 
     @Test
@@ -320,7 +413,7 @@ class ForgivingMigrationsTest {
                         project.settings(),
                         List.of(project.resources()),
                         project.jars(),
-                        () -> {});
+                        new DevelopmentDatabases.Stop(() -> {}, () -> {}));
     }
 
     private DatabaseAddress address() {

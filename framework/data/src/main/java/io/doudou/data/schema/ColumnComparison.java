@@ -263,10 +263,10 @@ final class ColumnComparison {
             if (sides.wanted().column(old.name()).isPresent()) {
                 continue;
             }
-            warnOfSuccessors(old);
             if (old.isComputed()) {
                 sides.draft().keep("the computed column " + sides.table() + "." + old.name());
-            } else if (sides.allows(Words.drop("column", old.name(), sides.table()) + hint(old))) {
+            } else if (!keepsForSuccessors(old)
+                    && sides.allows(Words.drop("column", old.name(), sides.table()) + hint(old))) {
                 sides.alterations().dropColumn(old);
             } else if (needsValue(old)) {
                 allowNull(old);
@@ -274,26 +274,41 @@ final class ColumnComparison {
         }
     }
 
-    /** A column that becomes a list of children looks like a dropped column and a new table. */
-    private void warnOfSuccessors(ColumnDetails old) throws SQLException {
-        for (var table : sides.planning().tables()) {
-            var child = table.details();
-            if (mayReplace(child, old)
-                    && sides.planning().catalog().inspect(child.name()).isEmpty()) {
-                sides.draft()
-                        .warn(
-                                "the new table %s is empty; if it replaces %s.%s, copy the values with SQL before that column is dropped: see guides/relations.md"
-                                        .formatted(child.name(), sides.table(), old.name()));
-            }
+    /**
+     * A column that becomes a table looks like a dropped column and a new table. It then stays even
+     * with {@code --allow-drop}, because only the user can write the copy of its values.
+     */
+    private boolean keepsForSuccessors(ColumnDetails old) throws SQLException {
+        var successors = successors(old);
+        for (var table : successors) {
+            sides.draft()
+                    .warn(
+                            "the new table %s is empty; if it replaces %s.%s, copy the values with SQL, as in guides/relations.md; only a later --allow-drop drops that column"
+                                    .formatted(table, sides.table(), old.name()));
         }
+        return !successors.isEmpty();
     }
 
-    /** Whether it refers to this table, and its name ends as the column's, plural or not. */
-    private boolean mayReplace(TableDetails child, ColumnDetails old) {
-        var name = Pattern.quote(old.name().replaceFirst("(?i)s$", ""));
-        return child.name().matches("(?i)(.*[._])?" + name + "s?")
-                && child.foreignKeys().stream()
-                        .anyMatch(key -> key.definition().table().equalsIgnoreCase(sides.table()));
+    /** The new tables whose name ends as the column's, or else those that refer to its table. */
+    private List<String> successors(ColumnDetails old) throws SQLException {
+        var name = "(?i)(.*[._])?" + Pattern.quote(old.name().replaceFirst("(?i)s$", "")) + "s?";
+        var alike = new ArrayList<String>();
+        var children = new ArrayList<String>();
+        for (var table : sides.planning().tables()) {
+            var other = table.details();
+            boolean isAlike = other.name().matches(name);
+            if ((isAlike || isChild(other))
+                    && !other.name().equalsIgnoreCase(sides.table())
+                    && sides.planning().catalog().inspect(other.name()).isEmpty()) {
+                (isAlike ? alike : children).add(other.name());
+            }
+        }
+        return alike.isEmpty() ? children : alike;
+    }
+
+    private boolean isChild(TableDetails other) {
+        return other.foreignKeys().stream()
+                .anyMatch(key -> key.definition().table().equalsIgnoreCase(sides.table()));
     }
 
     private boolean needsValue(ColumnDetails column) {

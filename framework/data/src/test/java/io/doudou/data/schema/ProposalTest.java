@@ -87,9 +87,14 @@ class ProposalTest {
                         .contains("hero_powers is empty", "replaces hero.powers");
             }
 
+            var otherName = schema.planner(true, Map.of()).proposeMigration(List.of(hero, fans));
+            assertThat(otherName.warnings()).singleElement().asString().contains("hero_fans");
+            assertThat(otherName.steps().toString()).doesNotContain("drop");
+
             schema.applySteps(hero, powers, fans);
-            assertThat(schema.planner(true, Map.of()).proposeMigration(records).warnings())
-                    .isEmpty();
+            var later = schema.planner(true, Map.of()).proposeMigration(records);
+            assertThat(later.warnings()).isEmpty();
+            assertThat(later.steps().toString()).contains("drop the column powers");
         }
     }
 

@@ -9,6 +9,7 @@ import java.net.BindException;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Arrays;
@@ -30,6 +31,9 @@ final class LiveCode implements AutoCloseable {
     /** The longest wait for the previous version's shutdown, and again for its main thread. */
     private static final Duration STOP_TIMEOUT = Duration.ofSeconds(1);
 
+    /** The same before a pause, in which no code of that version may run any more. */
+    private static final Duration PAUSE_TIMEOUT = Duration.ofSeconds(10);
+
     /** The causes of an exception may form a cycle. */
     private static final int CAUSES_MAX = 50;
 
@@ -46,6 +50,7 @@ final class LiveCode implements AutoCloseable {
     private final ProcessExit exit;
     private final Listener listener;
     private Optional<Version> running = Optional.empty();
+    private boolean hasRun;
     private volatile long heldNanos;
 
     /** Hears how the start of each version ends, on the main thread of that version. */
@@ -86,34 +91,55 @@ final class LiveCode implements AutoCloseable {
             }
             case LiveCommand.Release release -> port.release();
             case LiveCommand.Problem problem -> port.problem(problem.text());
+            case LiveCommand.Pause pause -> pause(Path.of(pause.folder()));
             case LiveCommand.Load load ->
                     replace(load.mainClass(), load.folders().stream().map(Path::of).toList());
         }
     }
 
+    private void pause(Path folder) {
+        port.hold();
+        var old = running;
+        boolean isOver = retire(PAUSE_TIMEOUT).isEmpty() && old.map(Version::hasEnded).orElse(true);
+        try {
+            Files.createFile(
+                    folder.resolve(
+                            isOver ? LiveCommand.Pause.STOPPED : LiveCommand.Pause.STILL_RUNS));
+        } catch (IOException unwritable) {
+            // The command waits no longer, and ends this process.
+        }
+    }
+
     private void replace(String mainClass, List<Path> folders) {
-        // After its main method has returned, a program does not learn that it is replaced.
-        var returned = running.filter(old -> !old.thread.isAlive());
-        running.ifPresent(this::stop);
-        if (KNOWS_CONTAINERS && port.hasContainer()) {
-            restart("the beans of the previous code would keep running");
+        var obstacle = retire(STOP_TIMEOUT);
+        if (obstacle.isPresent()) {
+            restart(obstacle.get());
             return;
         }
-        var left = returned.flatMap(Version::remainingThread);
-        if (left.isPresent()) {
-            restart("the previous code still runs the thread " + left.get().getName());
-            return;
-        }
-        var version = new Version(mainClass, folders, running.isPresent());
+        var version = new Version(mainClass, folders, hasRun);
+        hasRun = true;
         running = Optional.of(version);
         version.thread.start();
     }
 
-    private void stop(Version old) {
+    /** Stops the running version, and returns why no other can follow it in this process. */
+    private Optional<String> retire(Duration timeout) {
+        // After its main method has returned, a program does not learn that it is replaced.
+        var returned = running.filter(old -> !old.thread.isAlive());
+        running.ifPresent(old -> stop(old, timeout));
+        running = Optional.empty();
+        if (KNOWS_CONTAINERS && port.hasContainer()) {
+            return Optional.of("the beans of the previous code would keep running");
+        }
+        return returned.flatMap(Version::remainingThread)
+                .map(left -> "the previous code still runs the thread " + left.getName());
+    }
+
+    private void stop(Version old, Duration timeout) {
         old.isReplaced = true;
         try {
             var stopping = Thread.ofPlatform().daemon().name("stopping").start(port::stop);
-            stopping.join(STOP_TIMEOUT);
+            old.hasStopped = stopping.join(timeout);
             old.end();
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -150,6 +176,7 @@ final class LiveCode implements AutoCloseable {
         private final ThreadGroup threads = new ThreadGroup("program");
         private final Thread thread;
         private volatile boolean isReplaced;
+        private boolean hasStopped;
 
         Version(String mainClass, List<Path> folders, boolean isReload) {
             this.isReload = isReload;
@@ -210,6 +237,11 @@ final class LiveCode implements AutoCloseable {
             if (!thread.isAlive()) {
                 close(classes);
             }
+        }
+
+        /** Whether its applications are closed, and its main method has returned. */
+        boolean hasEnded() {
+            return hasStopped && !thread.isAlive();
         }
 
         /** A thread of this version that would keep a JVM running, and does not end soon. */

@@ -19,6 +19,16 @@ public sealed interface LiveCommand {
     /** The sources do not compile: show these errors on the management pages, and keep running. */
     record Problem(String text) implements LiveCommand {}
 
+    /**
+     * Stop the running code, and delay requests until the next {@link Load}.
+     *
+     * @param folder gets one of the files {@link #STOPPED} and {@link #STILL_RUNS}
+     */
+    record Pause(String folder) implements LiveCommand {
+        public static final String STOPPED = "stopped";
+        public static final String STILL_RUNS = "still-runs";
+    }
+
     /** Start the main class of these folders in place of the running one. */
     record Load(String mainClass, List<String> folders) implements LiveCommand {}
 
@@ -28,6 +38,7 @@ public sealed interface LiveCommand {
             case Hold hold -> "hold";
             case Release release -> "release";
             case Problem problem -> "problem " + encoded(problem.text());
+            case Pause pause -> "pause " + encoded(pause.folder());
             case Load load ->
                     Stream.concat(Stream.of(load.mainClass()), load.folders().stream())
                             .map(LiveCommand::encoded)
@@ -46,6 +57,7 @@ public sealed interface LiveCommand {
             case "hold" -> new Hold();
             case "release" -> new Release();
             case "problem" -> new Problem(decoded(words.getLast()));
+            case "pause" -> new Pause(decoded(words.getLast()));
             case "load" ->
                     new Load(
                             decoded(words.get(1)),

@@ -141,12 +141,13 @@ final class ClusterRunner implements Runner {
         forced.retainAll(built.keySet());
         boolean isOpen = parts.nodes().isOpen();
         if (isOpen) {
-            parts.databases().prepare(plan.services(), built, parts.nodes()::suspend);
+            parts.databases()
+                    .prepare(plan.services(), built, parts.nodes()::pause, parts.nodes()::suspend);
         }
         parts.nodes().update(options.started(plan.services()), layouts(), loads, forced);
         if (!isOpen) {
             // No node has code yet, so their processes can start meanwhile.
-            parts.databases().prepare(plan.services(), built, _ -> {});
+            parts.databases().prepare(plan.services(), built, _ -> {}, _ -> {});
         }
         mustReload.removeAll(forced);
     }

@@ -14,6 +14,8 @@ final class Node {
         UNBUILT,
         /** Its process runs, and it gets the newest code when it is its turn. */
         WAITING,
+        /** Its code has stopped, and gets no successor before its database is prepared. */
+        PAUSED,
         STARTING,
         READY,
         /** Its main method has returned without starting an application. */
@@ -41,7 +43,7 @@ final class Node {
 
     void send(LiveCommand command) {
         if (!(command instanceof LiveCommand.Problem)) {
-            isHeld = command instanceof LiveCommand.Hold;
+            isHeld = command instanceof LiveCommand.Hold || command instanceof LiveCommand.Pause;
         }
         process.ifPresent(it -> it.send(number, command));
     }
@@ -51,14 +53,14 @@ final class Node {
     }
 
     boolean isSettled() {
-        return state != State.WAITING && state != State.STARTING;
+        return state != State.WAITING && state != State.PAUSED && state != State.STARTING;
     }
 
     /** Its address, or why it has none. */
     String status() {
         return switch (state) {
             case UNBUILT -> "does not compile";
-            case WAITING, STARTING -> "starting";
+            case WAITING, PAUSED, STARTING -> "starting";
             case READY -> address;
             case FINISHED -> "has finished";
             case DOWN -> DOWN;

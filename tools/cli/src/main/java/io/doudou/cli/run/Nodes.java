@@ -4,6 +4,7 @@ import io.doudou.cli.live.LiveCommand;
 import io.doudou.cli.live.NodesMain;
 import io.doudou.cli.live.ProcessExit;
 import io.doudou.cli.run.Node.State;
+import io.doudou.cli.watch.Pauses;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -115,7 +116,9 @@ final class Nodes implements AutoCloseable {
             declare(services);
             for (var node : nodes.values()) {
                 if (node.process.isPresent()
-                        && (reloading.contains(node.service.name()) || node.state == State.DOWN)) {
+                        && (reloading.contains(node.service.name())
+                                || node.state == State.DOWN
+                                || node.state == State.PAUSED)) {
                     if (node.state == State.READY && !node.isHeld) {
                         node.send(new LiveCommand.Hold()); // It was starting at the save.
                     }
@@ -127,9 +130,48 @@ final class Nodes implements AutoCloseable {
         }
     }
 
+    /**
+     * Stops the code of a service, whose requests wait for the next {@link #update}. Its processes
+     * end only if they cannot stop that code.
+     */
+    void pause(LocalService service) {
+        awaitStarts(Set.of(service.name()));
+        for (var node : running(service)) {
+            if (!markPaused(node) || !Pauses.await(it -> send(node, it), () -> isPaused(node))) {
+                endProcesses(service);
+                return;
+            }
+        }
+    }
+
+    private synchronized List<Node> running(LocalService service) {
+        return nodesOf(service).stream().filter(it -> it.process.isPresent()).toList();
+    }
+
+    /** Nothing stops a start that hangs. */
+    private synchronized boolean markPaused(Node node) {
+        if (node.state == State.STARTING || node.process.isEmpty()) {
+            return false;
+        }
+        node.state = State.PAUSED;
+        return true;
+    }
+
+    private synchronized void send(Node node, LiveCommand command) {
+        node.send(command);
+    }
+
+    private synchronized boolean isPaused(Node node) {
+        return node.state == State.PAUSED;
+    }
+
     /** Ends the processes of a service, until the next {@link #update}. */
     void suspend(LocalService service) {
         awaitStarts(Set.of(service.name()));
+        endProcesses(service);
+    }
+
+    private void endProcesses(LocalService service) {
         List<ServiceProcess> running;
         synchronized (this) {
             running =
@@ -264,7 +306,10 @@ final class Nodes implements AutoCloseable {
 
     private synchronized void reported(ServiceProcess process, int number, List<String> words) {
         for (var node : nodes.values()) {
-            if (node.isIn(process) && node.number == number && node.state != State.WAITING) {
+            if (node.isIn(process)
+                    && node.number == number
+                    && node.state != State.WAITING
+                    && node.state != State.PAUSED) {
                 switch (words.getFirst()) {
                     case NodesMain.READY -> {
                         node.state = State.READY;

@@ -38,11 +38,13 @@ final class RunDatabases {
     }
 
     /**
+     * @param pause stops the code of a service, which the caller then loads again
      * @param stop ends the processes of a service, which the caller then starts again
      */
     void prepare(
             List<LocalService> services,
             Map<String, Runner.Code> built,
+            Consumer<LocalService> pause,
             Consumer<LocalService> stop) {
         newest.putAll(built);
         uncompared.putAll(built);
@@ -59,7 +61,8 @@ final class RunDatabases {
                         settings.apply(service.home()),
                         classes(code),
                         code.jars(),
-                        () -> stop.accept(service));
+                        new DevelopmentDatabases.Stop(
+                                () -> pause.accept(service), () -> stop.accept(service)));
             }
         }
     }

@@ -134,7 +134,11 @@ public final class SingleService {
 
         @Override
         public void load(Map<String, Code> built) {
-            databases.prepare(loop.plan().services(), built, _ -> close());
+            databases.prepare(
+                    loop.plan().services(),
+                    built,
+                    _ -> live.ifPresent(LiveProcess::pause),
+                    _ -> close());
             for (var code : built.values()) {
                 if (live.filter(it -> it.runsWith(code.jars())).isEmpty()) {
                     close();

@@ -38,7 +38,7 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
         var history = database.history();
         return history.conflictsWith(files).isEmpty()
                 && history.pendingOf(files).isEmpty()
-                && !isUnfinished(history);
+                && !isUnfinished(history, files);
     }
 
     /** For a project with earlier defaults, whose database stays as it is. */
@@ -81,6 +81,13 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
                         .formatted(Printable.of(name), service));
     }
 
+    /** Remembers the statements of the files, to recognize them after an edit of comments. */
+    void noteStatements(List<Path> classes) throws IOException {
+        try (var _ = lock()) {
+            SameStatements.note(statements(), classes, database.dialect());
+        }
+    }
+
     void follow(MigrationHistory files) throws IOException, SQLException {
         try (var _ = lock()) {
             var history = database.history();
@@ -92,7 +99,8 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
                                 + " reset");
                 return;
             }
-            boolean isUnfinished = isUnfinished(history);
+            history = withEditedComments(history, files);
+            boolean isUnfinished = isUnfinished(history, files);
             if (isUnfinished || !history.conflictsWith(files).isEmpty()) {
                 takeBack(history, files, isUnfinished);
             } else if (history.pendingOf(files).isEmpty()) {
@@ -105,12 +113,28 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
         }
     }
 
+    /** Lets the database accept the files of which only comments or white space have changed. */
+    private MigrationHistory withEditedComments(MigrationHistory history, MigrationHistory files)
+            throws IOException, SQLException {
+        var aligned = SameStatements.read(statements()).aligned(history, files);
+        var edited = history.pendingOf(aligned);
+        if (!edited.isEmpty()) {
+            database.setChecksums(edited);
+            terminal.line(
+                    "doudou: kept the rows of %s, because the statements of %s are the same; any other database that has run the earlier text refuses this one"
+                            .formatted(service, names(edited)));
+        }
+        return aligned;
+    }
+
     /** Whether the last migrations have failed, or their process was killed. */
-    private boolean isUnfinished(MigrationHistory history) throws IOException {
+    private boolean isUnfinished(MigrationHistory history, MigrationHistory files)
+            throws IOException {
         if (!Files.exists(attempt())) {
             return false;
         }
-        var attempted = MigrationHistory.read(attempt());
+        var attempted =
+                SameStatements.read(statements()).aligned(MigrationHistory.read(attempt()), files);
         return !history.pendingOf(attempted).isEmpty()
                 && history.conflictsWith(attempted).stream()
                         .allMatch(it -> it.state() == State.FAILED);
@@ -118,34 +142,36 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
 
     private void takeBack(MigrationHistory history, MigrationHistory files, boolean isUnfinished)
             throws IOException, SQLException {
+        var same = SameStatements.read(statements());
         var fitting =
                 copies().newestFirst().stream()
                         .filter(
                                 it ->
                                         it.kind() != Kind.UNFINISHED
-                                                && it.history().conflictsWith(files).isEmpty())
+                                                && same.aligned(it.history(), files)
+                                                        .conflictsWith(files)
+                                                        .isEmpty())
                         .findFirst();
         if (fitting.isEmpty()) {
             warn(history.conflictsWith(files), "there is no copy from before that");
             return;
         }
         var copy = fitting.get();
+        var copied = same.aligned(copy.history(), files).entries();
         // A draft that was rolled back is no reason to undo the migrations before it.
         boolean canGoOn =
                 database.rollsBackMigrations()
                         && history.conflictsWith(files).isEmpty()
-                        && history.entries().containsAll(copy.history().entries());
+                        && history.entries().containsAll(copied);
         if (!canGoOn) {
             int kept = copies().add(isUnfinished ? Kind.UNFINISHED : Kind.REPLACED, history);
             database.restore(copy.number());
-            var undone =
-                    history.entries().stream()
-                            .filter(it -> !copy.history().entries().contains(it))
-                            .toList();
+            var undone = history.entries().stream().filter(it -> !copied.contains(it)).toList();
             terminal.line(
                     "doudou: took back %s in the database of %s, with all rows written since"
                             .formatted(names(undone), service));
             nameCopy(kept);
+            var _ = withEditedComments(copy.history(), files);
         }
         files.write(attempt());
     }
@@ -208,6 +234,10 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
     /** Lists the files that the service was last started with, until they are known to have run. */
     private Path attempt() {
         return database.folder().resolve("attempt");
+    }
+
+    private Path statements() {
+        return database.folder().resolve("statements");
     }
 
     private DatabaseCopies copies() {

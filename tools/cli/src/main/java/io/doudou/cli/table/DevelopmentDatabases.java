@@ -48,6 +48,14 @@ public final class DevelopmentDatabases {
         }
     }
 
+    /**
+     * The ways to stop a service before its database is touched.
+     *
+     * @param code lets its requests wait
+     * @param processes is for code that has not closed the database
+     */
+    public record Stop(Runnable code, Runnable processes) {}
+
     public DevelopmentDatabases(
             LocalDatabases servers, Terminal terminal, Map<String, String> environment) {
         this.servers = servers;
@@ -55,13 +63,9 @@ public final class DevelopmentDatabases {
         this.environment = environment;
     }
 
-    /**
-     * Prepares the database of a service for a start with these classes.
-     *
-     * @param stop ends the processes of the service, before its database is touched
-     */
+    /** Prepares the database of a service for a start with these classes. */
     public void prepare(
-            Path home, Settings settings, List<Path> classes, List<Path> jars, Runnable stop) {
+            Path home, Settings settings, List<Path> classes, List<Path> jars, Stop stop) {
         var owned = owned(home, settings, jars);
         if (owned.isEmpty()) {
             return;
@@ -76,7 +80,13 @@ public final class DevelopmentDatabases {
             rewind.reportEdited(classes);
             var files = MigrationHistory.ofFiles(classes);
             if (!new Seen(files, owned.get().folder()).equals(seen.get(home))) {
-                stop.run();
+                stop.code().run();
+                if (owned.get().isLocked()) {
+                    stop.processes().run();
+                }
+                if (BuildDefaults.binds(StricterRule.SCHEMA_AGREEMENT, home)) {
+                    rewind.noteStatements(classes);
+                }
                 if (rewind.agreesWith(files)) {
                     rewind.forgetAttempt();
                 } else {
@@ -118,7 +128,6 @@ public final class DevelopmentDatabases {
                     "edited migrations of %s are not taken back, because %s; for an empty database: doudou db reset"
                             .formatted(rewind.service(), obstacle.get()));
         } else if (BuildDefaults.binds(StricterRule.SCHEMA_AGREEMENT, home)) {
-
             rewind.follow(files);
         } else {
             rewind.report(files);

@@ -3,6 +3,7 @@ package io.doudou.cli.table;
 import static java.util.stream.Collectors.joining;
 
 import io.doudou.cli.project.Failure;
+import io.doudou.data.Dialect;
 import io.doudou.data.RequiredColumns;
 import io.doudou.data.schema.Catalog;
 import io.doudou.data.schema.Planner;
@@ -52,6 +53,7 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
                         scratch -> {
                             replay(scripts, scratch);
                             var catalog = Catalog.of(scratch);
+                            var uncopied = uncopied(scripts, scratch, catalog.dialect());
                             var proposal =
                                     new Planner(catalog, terms)
                                             .tryMigration(
@@ -60,8 +62,35 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
                             return new TimeNotes(
                                             catalog.dialect(),
                                             scripts.stream().map(Script::text).toList())
-                                    .addTo(proposal, tables.records(), terms.allowDrop());
+                                    .addTo(
+                                            withWarnings(proposal, uncopied),
+                                            tables.records(),
+                                            terms.allowDrop());
                         });
+    }
+
+    private static Proposal withWarnings(Proposal proposal, List<String> more) {
+        return new Proposal(
+                proposal.steps(),
+                proposal.left(),
+                proposal.obstacles(),
+                Stream.concat(proposal.warnings().stream(), more.stream()).toList(),
+                proposal.kept());
+    }
+
+    /** A warning for each column whose copy into a new table was never written. */
+    private static List<String> uncopied(List<Script> scripts, Connection replayed, Dialect dialect)
+            throws SQLException {
+        var texts = scripts.stream().map(Script::text).toList();
+        var warnings = new ArrayList<String>();
+        for (var script : scripts) {
+            for (var copy : PendingCopy.in(script.text()).toList()) {
+                if (copy.isOpen(texts, replayed, dialect)) {
+                    warnings.add(copy.warning(script.name()));
+                }
+            }
+        }
+        return warnings;
     }
 
     /**
@@ -70,12 +99,19 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
      * @param missing the tables and columns that no migration creates
      * @param unfit the columns that cannot hold the values of their record
      * @param doubtful the differences that may be intended
+     * @param uncopied a sentence for each {@link PendingCopy} that is still open
      */
-    record Differences(List<String> missing, List<String> unfit, List<String> doubtful) {}
+    record Differences(
+            List<String> missing,
+            List<String> unfit,
+            List<String> doubtful,
+            List<String> uncopied) {}
 
     Differences differences(ProjectTables tables) throws IOException {
         var scripts = scripts();
-        var found = new Differences(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+        var found =
+                new Differences(
+                        new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
         return new ScratchDatabase(tables)
                 .use(
                         scratch -> {
@@ -83,6 +119,12 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
                             for (var table : tables.records()) {
                                 compare(table, scratch, isGenerated(table, scripts), found);
                             }
+                            found.uncopied()
+                                    .addAll(
+                                            uncopied(
+                                                    scripts,
+                                                    scratch,
+                                                    Catalog.of(scratch).dialect()));
                             return found;
                         });
     }
@@ -173,28 +215,34 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
 
     /**
      * Writes the steps as the next version. Those that must run outside a transaction get a version
-     * of their own, with the file that tells Flyway so.
+     * of their own, with the file that tells Flyway so. The first ends with a comment for each
+     * {@link PendingCopy}.
      *
      * @return the new files
      */
-    public List<Path> write(String name, List<Step> steps) throws IOException {
+    public List<Path> write(String name, Proposal proposal) throws IOException {
+        var steps = proposal.steps();
+        var comments =
+                PendingCopy.among(proposal.warnings()).stream()
+                        .map(it -> "\n" + it.comment())
+                        .collect(joining());
         var written = new ArrayList<Path>();
         for (boolean online : List.of(false, true)) {
             var part = steps.stream().filter(step -> step.online() == online).toList();
             if (!part.isEmpty()) {
                 var suffix = written.isEmpty() ? "" : "_online";
                 written.addAll(
-                        write(
+                        writeFile(
                                 "V%s__%s%s.sql".formatted(nextVersion(), name, suffix),
-                                part,
+                                part.stream().map(MigrationFolder::sql).collect(joining("\n"))
+                                        + (written.isEmpty() ? comments : ""),
                                 online));
             }
         }
         return written;
     }
 
-    private List<Path> write(String name, List<Step> steps, boolean online) throws IOException {
-        var sql = steps.stream().map(MigrationFolder::sql).collect(joining("\n"));
+    private List<Path> writeFile(String name, String sql, boolean online) throws IOException {
         var settings =
                 (online ? "executeInTransaction=false\n" : "")
                         + (sql.contains("${") ? "placeholderReplacement=false\n" : "");

@@ -13,10 +13,11 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -75,6 +76,10 @@ record MigrationHistory(List<Entry> entries) {
             return Stream.of(version.split("\\.")).map(BigInteger::new).toArray(BigInteger[]::new);
         }
 
+        Entry withChecksum(int other) {
+            return new Entry(state, version, other, description);
+        }
+
         String fileName() {
             return (version.isEmpty() ? "R" : "V" + version) + "__" + description + ".sql";
         }
@@ -82,14 +87,20 @@ record MigrationHistory(List<Entry> entries) {
 
     /** Those in {@code db/migration} of these folders. */
     static MigrationHistory ofFiles(List<Path> classPath) throws IOException {
-        var entries = new ArrayList<Entry>();
+        return new MigrationHistory(List.copyOf(files(classPath).values()));
+    }
+
+    /** The same by their files. */
+    static Map<Path, Entry> files(List<Path> classPath) throws IOException {
+        var entries = new LinkedHashMap<Path, Entry>();
         for (var root : classPath) {
             var folder = root.resolve("db/migration");
             for (var file : Files.isDirectory(folder) ? FileTree.files(folder) : List.<Path>of()) {
                 var name = NAME.matcher(String.valueOf(file.getFileName()));
                 boolean isHidden = folder.relativize(file).toString().matches("(.*[/\\\\])?\\..*");
                 if (name.matches() && !isHidden) {
-                    entries.add(
+                    entries.put(
+                            file,
                             new Entry(
                                     isConditional(file) ? State.UNCLEAR : State.APPLIED,
                                     Objects.toString(name.group(1), ""),
@@ -98,7 +109,7 @@ record MigrationHistory(List<Entry> entries) {
                 }
             }
         }
-        return new MigrationHistory(entries);
+        return entries;
     }
 
     private static boolean isConditional(Path file) throws IOException {
@@ -145,6 +156,34 @@ record MigrationHistory(List<Entry> entries) {
             }
         }
         return new MigrationHistory(List.copyOf(entries));
+    }
+
+    /** Gives the migrations of these versions new checksums in a database. */
+    static void setChecksums(List<Entry> migrations, Connection connection) throws SQLException {
+        var checksums = new LinkedHashMap<Integer, Integer>();
+        try (var statement = connection.createStatement();
+                var rows =
+                        statement.executeQuery(
+                                "select installed_rank, version from "
+                                        + TABLE
+                                        + " where type = 'SQL' and version is not null")) {
+            while (rows.next()) {
+                var version = new Entry(State.APPLIED, rows.getString(2), 0, "").version();
+                for (var migration : migrations) {
+                    if (migration.version().equals(version)) {
+                        checksums.put(rows.getInt(1), migration.checksum());
+                    }
+                }
+            }
+        }
+        var sql = "update " + TABLE + " set checksum = ? where installed_rank = ?";
+        try (var update = connection.prepareStatement(sql)) {
+            for (var row : checksums.entrySet()) {
+                update.setInt(1, row.getValue());
+                update.setInt(2, row.getKey());
+                update.executeUpdate();
+            }
+        }
     }
 
     static MigrationHistory read(Path file) throws IOException {

@@ -1,8 +1,11 @@
 package io.doudou.cli.table;
 
+import io.doudou.data.Dialect;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import java.util.List;
 
 /**
  * A development database in the project's folder {@code data}, with numbered copies. No other
@@ -16,7 +19,15 @@ sealed interface OwnedDatabase permits OwnedH2, OwnedPostgres {
     /** Whether a migration that fails or is killed leaves nothing behind. */
     boolean rollsBackMigrations();
 
+    Dialect dialect();
+
+    /** Whether a process keeps it from being read and copied. */
+    boolean isLocked() throws IOException;
+
     MigrationHistory history() throws IOException, SQLException;
+
+    /** Gives migrations that it has run the checksums that these have. */
+    void setChecksums(List<MigrationHistory.Entry> migrations) throws IOException, SQLException;
 
     /** Replaces any copy with that number. */
     void copyTo(int number) throws IOException, SQLException;

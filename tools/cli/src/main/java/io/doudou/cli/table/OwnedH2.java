@@ -39,20 +39,46 @@ record OwnedH2(Path home, DatabaseAddress address, List<Path> libraries) impleme
     }
 
     @Override
+    public Dialect dialect() {
+        return Dialect.H2;
+    }
+
+    @Override
+    public boolean isLocked() throws IOException {
+        if (!Files.exists(file())) {
+            return false;
+        }
+        try (var channel = FileChannel.open(file(), StandardOpenOption.WRITE);
+                var lock = channel.tryLock()) {
+            return lock == null;
+        }
+    }
+
+    @Override
     public MigrationHistory history() throws IOException, SQLException {
         if (!Files.exists(file()) || Files.size(file()) == 0) {
             return MigrationHistory.EMPTY;
         }
         requireClosed();
-        var url =
-                address.url()
-                        .replace(";AUTO_SERVER=TRUE", ";ACCESS_MODE_DATA=r;DB_CLOSE_ON_EXIT=FALSE");
         try (var drivers = Libraries.loader(libraries);
-                var connection =
-                        new DatabaseAddress(url, address.user(), address.password())
-                                .connect(drivers)) {
+                var connection = alone(";ACCESS_MODE_DATA=r").connect(drivers)) {
             return MigrationHistory.of(connection, Dialect.H2);
         }
+    }
+
+    @Override
+    public void setChecksums(List<MigrationHistory.Entry> migrations)
+            throws IOException, SQLException {
+        try (var drivers = Libraries.loader(libraries);
+                var connection = alone("").connect(drivers)) {
+            MigrationHistory.setChecksums(migrations, connection);
+        }
+    }
+
+    /** The address for this process, which serves the file to no other. */
+    private DatabaseAddress alone(String settings) {
+        var url = address.url().replace(";AUTO_SERVER=TRUE", settings + ";DB_CLOSE_ON_EXIT=FALSE");
+        return new DatabaseAddress(url, address.user(), address.password());
     }
 
     private void requireClosed() throws IOException {

@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 
@@ -38,9 +39,27 @@ record OwnedPostgres(
     }
 
     @Override
+    public Dialect dialect() {
+        return Dialect.POSTGRES;
+    }
+
+    /** Its sessions are ended where they are in the way. */
+    @Override
+    public boolean isLocked() {
+        return false;
+    }
+
+    @Override
     public MigrationHistory history() throws SQLException {
         try (var connection = address.connect(drivers)) {
             return MigrationHistory.of(connection, Dialect.POSTGRES);
+        }
+    }
+
+    @Override
+    public void setChecksums(List<MigrationHistory.Entry> migrations) throws SQLException {
+        try (var connection = address.connect(drivers)) {
+            MigrationHistory.setChecksums(migrations, connection);
         }
     }
 

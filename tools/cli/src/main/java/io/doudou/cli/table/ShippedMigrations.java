@@ -90,21 +90,48 @@ public record ShippedMigrations(
         try {
             var settings = developmentSettings();
             boolean migrates = Failure.ifInvalid(() -> settings.get(DatabaseOptions.MIGRATE));
+            var code = code();
+            if (folders().isEmpty() && !DevelopmentDatabases.haveMigrations(jars)) {
+                withoutMigrations(settings, code).ifPresent(this::refuse);
+                return;
+            }
             if (!migrates && folders().isEmpty()) {
                 return;
             }
-            var code = code();
             var problem = problem(settings, records(code));
-            if (problem.isPresent()
-                    && migrates
-                    && areOnlySourceOfTables(code)
-                    && BuildDefaults.binds(StricterRule.SCHEMA_AGREEMENT, home)) {
-                throw new Failure(problem.get());
-            }
-            problem.ifPresent(terminal::warning);
+            problem.ifPresent(
+                    migrates && areOnlySourceOfTables(code) ? this::refuse : terminal::warning);
         } catch (IOException broken) {
             throw new Failure("cannot read the migrations and records: " + broken, broken);
         }
+    }
+
+    private void refuse(String problem) {
+        if (BuildDefaults.binds(StricterRule.SCHEMA_AGREEMENT, home)) {
+            throw new Failure(problem);
+        }
+        terminal.warning(problem);
+    }
+
+    /** What is wrong if the service has no migration at all. */
+    private Optional<String> withoutMigrations(Settings settings, Map<Path, String> code)
+            throws IOException {
+        var tables = records(code).stream().map(RecordDescription::name).sorted().toList();
+        var key = DatabaseOptions.MIGRATE.key();
+        if (tables.isEmpty() || environment.containsKey("FLYWAY_LOCATIONS")) {
+            return Optional.empty();
+        }
+        if (settings.get(DatabaseOptions.MIGRATE)) {
+            return Optional.of(
+                    "%s has no migration, so with %s=true it would not start%s"
+                            .formatted(home.getFileName(), key, REMEDY));
+        }
+        if (settings.text(key).isPresent() || !areOnlySourceOfTables(code)) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "no migration of %s creates %s; run: doudou add flyway, and: doudou ddl migration NAME; if another tool makes the tables, write %s=false into .env and .env.example"
+                        .formatted(home.getFileName(), String.join(", ", tables), key));
     }
 
     /**
@@ -117,7 +144,7 @@ public record ShippedMigrations(
             return List.of();
         }
         var found = differences(settings, records);
-        return Stream.concat(fault(found).stream(), doubt(found).stream()).toList();
+        return Stream.concat(fault(found).stream(), doubts(found)).toList();
     }
 
     private List<Path> folders() {
@@ -141,7 +168,7 @@ public record ShippedMigrations(
         }
         try {
             var found = differences(settings, records);
-            doubt(found).ifPresent(terminal::warning);
+            doubts(found).forEach(terminal::warning);
             return fault(found);
         } catch (Failure failure) {
             if (isInvalidSql(failure)) {
@@ -177,6 +204,10 @@ public record ShippedMigrations(
             parts.add(afterMigrations(found.unfit()));
         }
         return parts.isEmpty() ? Optional.empty() : Optional.of(String.join("; ", parts) + REMEDY);
+    }
+
+    private Stream<String> doubts(Differences found) {
+        return Stream.concat(doubt(found).stream(), found.uncopied().stream());
     }
 
     private Optional<String> doubt(Differences found) {

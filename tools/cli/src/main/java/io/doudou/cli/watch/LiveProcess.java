@@ -133,6 +133,13 @@ public final class LiveProcess implements AutoCloseable {
         }
     }
 
+    /** Stops the code, and keeps its requests waiting; if that fails, stops the process. */
+    public synchronized void pause() {
+        if (!Pauses.await(this::send, process::isAlive)) {
+            close();
+        }
+    }
+
     /** Whether the process is alive, and has the libraries that a service needs now. */
     public synchronized boolean runsWith(List<Path> needed) {
         return process.isAlive() && jars.equals(needed);

@@ -120,7 +120,7 @@ class MigrationFolderTest {
         var proposal = propose(url);
         assertThat(proposal.left()).singleElement().asString().contains("body", "2000");
         assertThat(proposal.steps()).hasSize(2);
-        var files = folder().write("next", proposal.steps());
+        var files = folder().write("next", proposal);
 
         assertThat(propose(url).steps()).isEmpty();
         assertThat(query(url, "select * from note")).containsExactly("1");
@@ -130,11 +130,11 @@ class MigrationFolderTest {
     @Test
     void theFirstMigrationAfterABaselineHasAVersionThatFlywayRuns() throws IOException {
         add("../baseline.sql", "create table note (id bigint primary key);");
-        var steps = propose(MEMORY).steps();
+        var proposal = propose(MEMORY);
 
-        assertThat(folder().write("a", steps).getFirst()).hasFileName("V2__a.sql");
+        assertThat(folder().write("a", proposal).getFirst()).hasFileName("V2__a.sql");
         var later = new MigrationFolder(resources, Map.of("FLYWAY_BASELINE_VERSION", "7.1"));
-        assertThat(later.write("b", steps).getFirst()).hasFileName("V8__b.sql");
+        assertThat(later.write("b", proposal).getFirst()).hasFileName("V8__b.sql");
     }
 
     @Test
@@ -149,10 +149,10 @@ class MigrationFolderTest {
     @Test
     void aScriptForManualUseBesideItsMigrationIsLeftOut() throws IOException {
         add("V1__a.sql", "create table note (id bigint primary key);");
-        var steps = propose(MEMORY).steps();
+        var proposal = propose(MEMORY);
         add("V1_rollback_by_hand.sql", "drop table note;");
 
-        assertThat(propose(MEMORY).steps()).isEqualTo(steps);
+        assertThat(propose(MEMORY).steps()).isEqualTo(proposal.steps());
     }
 
     @Test
@@ -164,12 +164,12 @@ class MigrationFolderTest {
 
     @Test
     void localTimesBecomeInstantsOnlyWithPermission() throws IOException {
-        folder().write("a", propose(MEMORY, visit("LOCAL_DATE_TIME"), false).steps());
+        folder().write("a", propose(MEMORY, visit("LOCAL_DATE_TIME"), false));
         var instants = visit("INSTANT");
 
         assertThat(propose(MEMORY, instants, false).left())
                 .containsExactly("take the local times of visit.at for times in UTC");
-        var files = folder().write("b", propose(MEMORY, instants, true).steps());
+        var files = folder().write("b", propose(MEMORY, instants, true));
         assertThat(files.getFirst()).content().contains("add an update that converts them");
         assertThat(propose(MEMORY, instants, false).matches()).isTrue();
     }
