@@ -70,7 +70,12 @@ final class Run implements Callable<Integer> {
             var settings =
                     Settings.read(arguments.toArray(String[]::new), context.environment(), home);
             new DevelopmentDatabases(databases, terminal, context.environment())
-                    .prepare(home, settings, service.ownClasses(), service.jars(), () -> {});
+                    .prepare(
+                            home,
+                            settings,
+                            service.ownClasses(),
+                            service.jars(),
+                            DevelopmentDatabases.Stop.NONE);
             var process = context.shell().start(service.program(arguments));
             return ShutdownHook.await(process, databases::close);
         }

@@ -413,7 +413,7 @@ class ForgivingMigrationsTest {
                         project.settings(),
                         List.of(project.resources()),
                         project.jars(),
-                        new DevelopmentDatabases.Stop(() -> {}, () -> {}));
+                        DevelopmentDatabases.Stop.NONE);
     }
 
     private DatabaseAddress address() {

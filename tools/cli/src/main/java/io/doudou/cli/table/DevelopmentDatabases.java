@@ -54,7 +54,11 @@ public final class DevelopmentDatabases {
      * @param code lets its requests wait
      * @param processes is for code that has not closed the database
      */
-    public record Stop(Runnable code, Runnable processes) {}
+    public record Stop(Runnable code, Runnable processes) {
+
+        /** For a service that does not run yet. */
+        public static final Stop NONE = new Stop(() -> {}, () -> {});
+    }
 
     public DevelopmentDatabases(
             LocalDatabases servers, Terminal terminal, Map<String, String> environment) {
