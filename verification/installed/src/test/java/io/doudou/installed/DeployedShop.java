@@ -92,7 +92,7 @@ final class DeployedShop implements AutoCloseable {
         rollOut(cluster, ".");
     }
 
-    private static String listen(ServerProcess registry) throws IOException {
+    static String listen(ServerProcess registry) throws IOException {
         int port = FreePort.find();
         // In memory, the registry would need half a minute for each layer of libraries.
         var settings =
