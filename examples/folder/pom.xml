@@ -20,7 +20,6 @@
     <doudou.defaults>0.6.0</doudou.defaults>
   </properties>
 
-  <!-- region: dependencies -->
   <dependencies>
     <dependency>
       <groupId>io.doudou</groupId>
@@ -32,5 +31,4 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
-  <!-- endregion -->
 </project>

@@ -43,12 +43,10 @@
       <artifactId>slf4j-jdk14</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <!-- region: caffeine -->
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
     </dependency>
-    <!-- endregion -->
     <!-- region: csv -->
     <dependency>
       <groupId>org.apache.commons</groupId>

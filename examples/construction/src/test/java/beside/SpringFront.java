@@ -37,7 +37,6 @@ class SpringFront {
 
     // endregion
 
-    // region: trace
     @Bean
     CallFilter passTraceOn(Tracer tracer, Propagator propagator) {
         return (attempt, next) -> {
@@ -48,8 +47,6 @@ class SpringFront {
             next.run();
         };
     }
-
-    // endregion
 
     @RestController
     record Front(GreetingService greetings) {

@@ -38,7 +38,6 @@ final class JsonRpc implements Protocol.Server {
         this.application = application;
     }
 
-    // region: server
     @Override
     public Protocol.@Nullable Admission admit(Head head) {
         var isCall = head.method().equals("POST") && head.target().equals(PATH);
@@ -85,8 +84,6 @@ final class JsonRpc implements Protocol.Server {
         var outcome = procedure.call(request.call(Value.json(argument(call.get("params")))));
         return id == null ? null : document(id, outcome);
     }
-
-    // endregion
 
     /** The argument: the object of named parameters, or the first element of a list. */
     private static byte[] argument(byte @Nullable [] params) {

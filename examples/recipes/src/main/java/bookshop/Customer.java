@@ -9,11 +9,9 @@ import jakarta.persistence.Table;
 import java.util.List;
 
 /** A table with a unique column, an embedded record and a column of JSON. */
-// region: record
 @Table
 public record Customer(
         @Id @GeneratedValue long id,
         @Column(unique = true) String email,
         @Embedded Address address,
         List<String> interests) {}
-// endregion

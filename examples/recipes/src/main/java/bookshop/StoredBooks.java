@@ -7,7 +7,6 @@ import io.doudou.data.PageOf;
 import io.doudou.fault.Fault;
 
 /** Books kept in a table. */
-// region: service
 record StoredBooks(BookDao books) implements Books {
 
     @Override
@@ -21,4 +20,3 @@ record StoredBooks(BookDao books) implements Books {
         return books.page(books.containing(text), Page.of(page, 20), BOOK.TITLE);
     }
 }
-// endregion

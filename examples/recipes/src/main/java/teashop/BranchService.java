@@ -28,15 +28,12 @@ public interface BranchService {
 
     // endregion
 
-    // region: status
     @Status(202)
     @Post("/stocktaking")
     void startStocktaking();
 
     @Get("/motto")
     Reply<String> getMotto();
-
-    // endregion
 
     @Put("/hours")
     void setHours(Hours hours);
@@ -50,10 +47,8 @@ public interface BranchService {
 
     // endregion
 
-    // region: sunset
     @Deprecated(since = "2026-01-01")
     @Sunset("2027-06-30")
     @Get("/shelves")
     int findShelf(@Sku String sku);
-    // endregion
 }

@@ -46,9 +46,7 @@ public interface MediaService {
 
     // endregion
 
-    // region: multipart
     @Post("/messages")
     @Multipart
     void send(String to, String text);
-    // endregion
 }

@@ -108,9 +108,7 @@ class TeaShopTest {
                 _ -> {
                     throw new IllegalStateException("a secret");
                 };
-        // region: map
         app.filter(new ShopFaults());
-        // endregion
         app.serve(StockServiceRoutes.of(soldOut)).serve(VoucherServiceRoutes.of(broken)).start();
 
         assertThat(send("POST /stock/1?units=1", "")).contains("409 ", "product.sold-out");

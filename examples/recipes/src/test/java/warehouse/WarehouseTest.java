@@ -141,7 +141,6 @@ class WarehouseTest {
         assertThat(find(8)).isEmpty();
     }
 
-    // region: error
     Optional<Issue> find(long id) {
         try {
             return Optional.of(issues.getIssue(id));
@@ -152,8 +151,6 @@ class WarehouseTest {
             throw fault;
         }
     }
-
-    // endregion
 
     @Test
     void anotherMediaTypeHasItsOwnMethod() {

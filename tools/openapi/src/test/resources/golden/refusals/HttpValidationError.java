@@ -6,7 +6,6 @@ import io.doudou.service.OmitNull;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-// region: made
 @OmitNull
 public record HttpValidationError(@Nullable List<ValidationError> detail) implements ErrorBody {
     /** Converts a fault to the error that the document describes. */
@@ -20,4 +19,3 @@ public record HttpValidationError(@Nullable List<ValidationError> detail) implem
                         .toList());
     }
 }
-// endregion

@@ -10,7 +10,6 @@ import jakarta.validation.constraints.Size;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-// region: errors
 /** Items */
 @Service
 @OmitNull
@@ -26,4 +25,3 @@ public interface ItemsService {
     @Get("/items/{itemId}")
     Item readItem(UUID itemId, @Size(max = 50) @Nullable String q);
 }
-// endregion

@@ -69,7 +69,6 @@ class PubsubBrokerContractTest extends BrokerContract
         }
     }
 
-    // region: contract
     @Override
     protected Broker open() {
         var project = "test-" + TESTS.incrementAndGet();
@@ -86,8 +85,6 @@ class PubsubBrokerContractTest extends BrokerContract
     protected boolean keeps(Promise promise) {
         return promise != Promise.BACK_PRESSURE;
     }
-
-    // endregion
 
     @Override
     protected void publishAsOtherProgram(String topic, Message message) {
