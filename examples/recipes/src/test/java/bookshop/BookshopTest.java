@@ -482,12 +482,10 @@ class BookshopTest {
     @Test
     void aSubscriptionTakesOptions() {
         var billing = new Billing();
-        // region: options
         app.subscribe(
                 OrderEventsTopics.of(billing)
                         .queue("billing")
                         .options(usual -> usual.attempts(3).timeLimit(Duration.ofSeconds(5))));
-        // endregion
         // region: concurrency
         app.subscribe(
                 OrderEventsTopics.onPlaced(billing::placed)
