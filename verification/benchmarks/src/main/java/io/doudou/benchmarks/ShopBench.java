@@ -24,8 +24,7 @@ record ShopBench(Report report, int periodsMax, Map<String, Double> figures) {
 
     private static final Path PACKED =
             Path.of("verification/benchmarks/target/shops").toAbsolutePath();
-    private static final List<String> PARTS =
-            List.of("http", "rabbitmq", "spring", "receivers");
+    private static final List<String> PARTS = List.of("http", "rabbitmq", "spring", "receivers");
     private static final Duration DELAY = Duration.ofMillis(1);
     private static final Duration PERIOD = Duration.ofSeconds(15);
     private static final Duration LONG_PERIOD = Duration.ofSeconds(30);

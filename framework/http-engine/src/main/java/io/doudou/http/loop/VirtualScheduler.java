@@ -26,7 +26,7 @@ interface VirtualScheduler {
     /**
      * Whether virtual threads hold the platform threads.
      *
-     * @see CarrierLoad
+     * @see SchedulerLoad
      */
     boolean isHeld();
 
@@ -66,8 +66,8 @@ interface VirtualScheduler {
     record Managed(
             VirtualThreadSchedulerMXBean bean,
             ProcessorUse use,
-            CarrierLooks looks,
-            CarrierLoad load)
+            SchedulerLooks looks,
+            SchedulerLoad load)
             implements VirtualScheduler {
 
         static VirtualScheduler find() {
@@ -75,7 +75,7 @@ interface VirtualScheduler {
             int processors =
                     Math.min(bean.getParallelism(), Runtime.getRuntime().availableProcessors());
             return new Managed(
-                    bean, new ProcessorUse(), new CarrierLooks(), new CarrierLoad(processors));
+                    bean, new ProcessorUse(), new SchedulerLooks(), new SchedulerLoad(processors));
         }
 
         @Override

@@ -1,6 +1,6 @@
 package io.doudou.http.loop;
 
-import io.doudou.http.loop.CarrierLoad.Carrier;
+import io.doudou.http.loop.SchedulerLoad.Carrier;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
@@ -12,7 +12,7 @@ import java.util.Objects;
 /**
  * Reads what the carrier threads of this JVM do, and stops none of them. Confined to one thread.
  */
-final class CarrierLooks {
+final class SchedulerLooks {
 
     private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     private long[] ids = {};

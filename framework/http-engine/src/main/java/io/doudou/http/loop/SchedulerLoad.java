@@ -10,7 +10,7 @@ import java.util.Map;
  * also wait when the machine is busy, or while code is cold, and more carriers would only take the
  * processors from other work then. Confined to one thread.
  */
-final class CarrierLoad {
+final class SchedulerLoad {
 
     /** A virtual thread that has computed for this long without a pause holds its carrier. */
     private static final long COMPUTED_NANOS = Duration.ofMillis(5).toNanos();
@@ -55,7 +55,7 @@ final class CarrierLoad {
     /**
      * @param processors how many of them the carriers can use at a time
      */
-    CarrierLoad(int processors) {
+    SchedulerLoad(int processors) {
         this.processors = processors;
     }
 

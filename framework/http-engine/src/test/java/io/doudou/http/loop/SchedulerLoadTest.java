@@ -4,20 +4,20 @@ import static io.doudou.testkit.Eventually.eventually;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.doudou.http.loop.CarrierLoad.Carrier;
+import io.doudou.http.loop.SchedulerLoad.Carrier;
 
 import org.junit.jupiter.api.Test;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.LongStream;
 
-class CarrierLoadTest {
+class SchedulerLoadTest {
 
     private static final long MILLI = 1_000_000;
 
-    private final CarrierLoad load = new CarrierLoad(2);
+    private final SchedulerLoad load = new SchedulerLoad(2);
     private long looks;
+    private volatile boolean isOver;
 
     /** Looks every 20 ms at carriers that each compute for so many of them. */
     private void look(int times, int carriers, long millis, LongUnaryOperator guest) {
@@ -56,7 +56,7 @@ class CarrierLoadTest {
 
     @Test
     void threadsThatOnlyWaitForAProcessorDoNotUnlessTheyStayAsIfBlocked() {
-        look(CarrierLoad.BLOCKED_LOOKS, 2, 0, carrier -> carrier);
+        look(SchedulerLoad.BLOCKED_LOOKS, 2, 0, carrier -> carrier);
         assertThat(load.areHeld(2)).isFalse();
 
         look(1, 2, 0, carrier -> carrier);
@@ -72,23 +72,22 @@ class CarrierLoadTest {
 
     @Test
     void shortComputationsHoldThemIfTheyFillTheProcessors() {
-        look(1 + CarrierLoad.FULL_LOOKS, 2, 19, this::changing);
+        look(1 + SchedulerLoad.FULL_LOOKS, 2, 19, this::changing);
 
         assertThat(load.areHeld(2)).isTrue();
     }
 
     @Test
     void theJdkShowsWhichVirtualThreadACarrierRuns() {
-        var isOver = new AtomicBoolean();
         var thread =
                 Thread.startVirtualThread(
                         () -> {
-                            while (!isOver.get()) {
+                            while (!isOver) {
                                 Thread.onSpinWait();
                             }
                         });
         try {
-            var jdk = new CarrierLooks();
+            var jdk = new SchedulerLooks();
             eventually(
                     () ->
                             jdk.look().stream()
@@ -97,7 +96,7 @@ class CarrierLoadTest {
                                                     it.guest() == thread.threadId()
                                                             && it.nanos() > 0));
         } finally {
-            isOver.set(true);
+            isOver = true;
         }
     }
 }
