@@ -77,6 +77,11 @@ module io.doudou.core {
             io.doudou.http.syntax,
             io.doudou.mcp;
     exports io.doudou.option;
+    exports io.doudou.hosted to
+            io.doudou.app,
+            io.doudou.logging,
+            io.doudou.management,
+            io.doudou.telemetry;
     exports io.doudou.option.folder to
             io.doudou.app,
             io.doudou.data;

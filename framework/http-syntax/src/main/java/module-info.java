@@ -12,6 +12,7 @@ module io.doudou.http.syntax {
             io.doudou.http.server,
             io.doudou.mcp;
     exports io.doudou.http.memory to
+            io.doudou.app,
             io.doudou.gateway,
             io.doudou.http.client,
             io.doudou.http.server;

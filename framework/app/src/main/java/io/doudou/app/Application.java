@@ -149,6 +149,7 @@ public final class Application implements AutoCloseable, ServiceClients {
                 observers,
                 new ManagementPages(plugins.managementExtensions(), this::view, memory == null),
                 warmUp,
+                host.beforePort(),
                 server,
                 canary.beforeRegistration(),
                 registration,
@@ -223,6 +224,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     }
 
     private static Application withExactly(Settings settings) {
+        HostedProgram.refuseEmbedded();
         var plugins = Plugins.find();
         if (settings.hasProperties()) {
             Launch.warnOfUnknownNames(settings, plugins);
@@ -614,6 +616,16 @@ public final class Application implements AutoCloseable, ServiceClients {
                 ticker);
     }
 
+    /** The jobs for one node that the registry, and no lease, assigns. */
+    List<String> electedJobs() {
+        return jobs.elected();
+    }
+
+    /** See {@link Readiness#obstacle}. */
+    Optional<String> whyNotReady() throws InterruptedException {
+        return readiness.obstacle();
+    }
+
     List<String> serviceNames() {
         return services.stream().map(Routes::service).toList();
     }
@@ -670,11 +682,13 @@ public final class Application implements AutoCloseable, ServiceClients {
     }
 
     private void report(ServerPlan plan) {
-        launch.started(
-                server.open().routes(),
-                plan.managementRoutes(),
-                settings.get(HttpOptions.ROUTE_ROOT_PATH),
-                address());
+        if (!plan.staysInProcess()) {
+            launch.started(
+                    server.open().routes(),
+                    plan.managementRoutes(),
+                    settings.get(HttpOptions.ROUTE_ROOT_PATH),
+                    address());
+        }
         lifecycle.report(plan);
     }
 

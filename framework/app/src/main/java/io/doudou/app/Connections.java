@@ -56,11 +56,7 @@ record Connections(
         var codecs = plugins.codecs(settings);
         Deque<AutoCloseable> opened = new ArrayDeque<>();
         try {
-            var live = LivePort.current();
-            var registry =
-                    live.isPresent()
-                            ? live.get().registry(() -> plugins.registry(settings))
-                            : plugins.registry(settings);
+            var registry = registry(settings, plugins);
             opened.push(registry);
             var callProtocols = plugins.callProtocols(settings, protocols);
             callProtocols.customTransport().ifPresent(opened::push);
@@ -118,8 +114,23 @@ record Connections(
                 true);
     }
 
+    private static Registry registry(Settings settings, Plugins plugins) {
+        var hosted = HostedProgram.running();
+        if (hosted != null) {
+            return hosted.registry();
+        }
+        var live = LivePort.current();
+        return live.isPresent()
+                ? live.get().registry(() -> plugins.registry(settings))
+                : plugins.registry(settings);
+    }
+
     private static Engine engine(Settings settings) {
-        return Engine.start(settings, !settings.get(HttpOptions.TLS_CERTIFICATE).isEmpty());
+        var hosted = HostedProgram.running();
+        return Engine.start(
+                settings,
+                !settings.get(HttpOptions.TLS_CERTIFICATE).isEmpty(),
+                hosted == null ? Optional.empty() : Optional.of(hosted.process().pipes()));
     }
 
     private static void close(AutoCloseable part, RuntimeException failure) {

@@ -6,16 +6,25 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** The process around an application, which decides how long that runs. */
-sealed interface Host extends Feature permits OwnProcess, LiveReload {
+sealed interface Host extends Feature permits OwnProcess, LiveReload, SharedProcess {
 
     /** The host of the calling program. */
     static Host current(Launch launch) {
+        var hosted = HostedProgram.running();
+        if (hosted != null) {
+            return new SharedProcess(hosted);
+        }
         var port = LivePort.current();
         return port.isPresent() ? new LiveReload(port.get(), launch) : new OwnProcess(launch);
     }
 
     /** Takes care of an application that {@code main} has created, and may never start. */
     default void watchMain(Application application) {}
+
+    /** Its step {@code start} is the last before the port opens. */
+    default Feature beforePort() {
+        return new Feature() {};
+    }
 
     /** Starts the application, and blocks until it has stopped. */
     void run(Application application, Duration stopLimit);

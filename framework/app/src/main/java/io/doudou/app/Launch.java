@@ -61,9 +61,7 @@ record Launch(Settings settings, @Nullable Logging logging) {
             var help = new HelpText(plugins.programOptions(), plugins.frameworkOptions());
             throw exitWithHelp(words.contains(HELP_ALL) ? help.all() : help.basics());
         }
-        var live = LivePort.current();
-        var given =
-                live.isPresent() ? live.get().settings(arguments) : IdeStart.settings(arguments);
+        var given = given(arguments);
         var settings = withLive(ProgramSettings.withOwnFlags(given, plugins.programOptions()));
         var warnings = new ArrayList<>(check(settings, plugins));
         if (!plugins.programOptions().isEmpty()) {
@@ -83,6 +81,15 @@ record Launch(Settings settings, @Nullable Logging logging) {
                     file.startsWith("../../") ? "a" : "the");
         }
         return launch;
+    }
+
+    private static Settings given(String[] arguments) {
+        var hosted = HostedProgram.running();
+        if (hosted != null) {
+            return hosted.launch(arguments);
+        }
+        var live = LivePort.current();
+        return live.isPresent() ? live.get().settings(arguments) : IdeStart.settings(arguments);
     }
 
     private static Settings withLive(Settings settings) {
@@ -143,7 +150,16 @@ record Launch(Settings settings, @Nullable Logging logging) {
         return new Launch(settings, null);
     }
 
+    /** For the process around several programs, which has one log for them all. */
+    static Launch ofProcess(Settings settings) {
+        return new Launch(settings, logging(settings));
+    }
+
     private static Logging logging(Settings settings) {
+        var hosted = HostedProgram.running();
+        if (hosted != null) {
+            return hosted.process().logging();
+        }
         try {
             return Logging.start(settings);
         } catch (IllegalArgumentException wrongPath) {
@@ -272,7 +288,7 @@ record Launch(Settings settings, @Nullable Logging logging) {
     RuntimeException failed(Exception failure) {
         if (logging != null) {
             logging.close();
-            if (LivePort.current().isEmpty()) {
+            if (endsProcess()) {
                 logging.finishAtExit();
             }
         }
@@ -298,18 +314,24 @@ record Launch(Settings settings, @Nullable Logging logging) {
         }
     }
 
-    private static RuntimeException exitWithHelp(String text) {
+    static RuntimeException exitWithHelp(String text) {
         return exit(0, () -> System.out.print(text), "help was requested");
     }
 
-    private static RuntimeException exitWithErrors(List<String> messages) {
+    static RuntimeException exitWithErrors(List<String> messages) {
         return exit(1, () -> messages.forEach(System.err::println), String.join("; ", messages));
     }
 
-    /** Ends the process, except in live development, where newer code may take over in it. */
+    /** False in live development, where newer code may take over, and beside other programs. */
+    private static boolean endsProcess() {
+        return LivePort.current().isEmpty() && HostedProgram.running() == null;
+    }
+
     private static RuntimeException exit(int status, Runnable print, String reason) {
-        if (LivePort.current().isPresent()) {
-            return new IllegalStateException(reason);
+        if (!endsProcess()) {
+            return HostedProgram.running() == null
+                    ? new IllegalStateException(reason)
+                    : new HostedProgram.Refusal(reason);
         }
         print.run();
         System.exit(status);

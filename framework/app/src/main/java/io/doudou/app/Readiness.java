@@ -148,7 +148,17 @@ final class Readiness {
         }
     }
 
+    /** Runs the critical checks, and says why the node is not ready; empty if it is. */
+    Optional<String> obstacle() throws InterruptedException {
+        var state = lifecycle.whyNotReady();
+        return state.isPresent() || checks == null ? state : reason(checks.failing());
+    }
+
     private Optional<String> failingCheck() {
+        return reason(failing);
+    }
+
+    private static Optional<String> reason(List<String> failing) {
         return failing.stream().findFirst().map(name -> "the check " + name + " has not passed");
     }
 

@@ -95,7 +95,9 @@ final class Registration implements Feature {
 
     /** Whether other applications see the registry. */
     boolean isShared(ServerPlan plan) {
-        return connections.isShared() || Plugins.hasSharedRegistry(plan.settings());
+        return connections.isShared()
+                || connections.engine().pipes().isPresent()
+                || Plugins.hasSharedRegistry(plan.settings());
     }
 
     /** Adds the endpoints to a registry that no other application sees, once a page needs them. */

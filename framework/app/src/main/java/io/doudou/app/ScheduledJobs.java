@@ -29,6 +29,7 @@ final class ScheduledJobs implements Feature {
     // Null in a program without jobs and leases, which loads none of their classes.
     private volatile @Nullable Jobs jobs;
     private long endNanos;
+    private boolean hasLeases;
     private @Nullable AdvancingClock clockOfTest;
 
     ScheduledJobs(Registration registration, RandomGenerator random) {
@@ -49,6 +50,7 @@ final class ScheduledJobs implements Feature {
     }
 
     void use(LeaseStore store) {
+        hasLeases = true;
         all().use(clockOfTest == null ? store : AdvancedLeases.of(store, clockOfTest));
     }
 
@@ -80,6 +82,11 @@ final class ScheduledJobs implements Feature {
 
     List<String> namesForOneNode() {
         return jobs == null ? List.of() : jobs.namesForOneNode();
+    }
+
+    /** The jobs for one node that the registry, and no lease, assigns. */
+    List<String> elected() {
+        return hasLeases ? List.of() : namesForOneNode();
     }
 
     void leaveToOthers(Predicate<String> names) {

@@ -50,7 +50,7 @@ final class Server implements Feature {
     /**
      * A server that accepts requests.
      *
-     * @param pagesAddress that of the management pages; empty without a port
+     * @param pagesAddress that of the management pages; empty without a port for people
      * @param routes those on the main port
      */
     record Open(

@@ -68,7 +68,8 @@ final class ServerSetup {
             shedding.beginCold();
         }
         this.routes = role.routes(served, plan.managementRoutes());
-        this.parts = ServerParts.of(settings, ticker, routes, filterSettings());
+        var memory = plan.sharedMemory().orElseGet(() -> ServerParts.budget(settings, ticker));
+        this.parts = ServerParts.of(settings, ticker, routes, filterSettings(), memory);
     }
 
     private ServedRoutes servedIn(String protocol) {
@@ -107,7 +108,7 @@ final class ServerSetup {
         var marks = role.metadata(address.address(), () -> advertised(server.address()));
         return new Server.Open(
                 server,
-                connections.isShared() ? "" : pagesAddress(server),
+                connections.isShared() || plan.staysInProcess() ? "" : pagesAddress(server),
                 transportListener.map(IncomingCalls.TransportListener::arrivals),
                 address.with(managementPort()).with(marks),
                 routes,
@@ -156,6 +157,9 @@ final class ServerSetup {
 
     private Listening listen() {
         try {
+            if (plan.staysInProcess()) {
+                return listenInProcess();
+            }
             var server = listen(parts, HttpOptions.PORT);
             for (var entry : plan.managementPorts().entrySet()) {
                 managementServers.add(listen(entry.getKey(), entry.getValue()));
@@ -168,14 +172,26 @@ final class ServerSetup {
         }
     }
 
-    /** Opens a management port, which shares memory and threads with the services. */
-    private Listening listen(Option<Integer> port, List<Route> pages) throws IOException {
+    /** The console and the verifiers of tokens use the JDK's client, which needs a socket. */
+    private Listening listenInProcess() throws IOException {
+        var pages = onlyPages(plan.managementRoutes());
+        var server = bind(connections.engine(), settings, ticker, pages, HttpOptions.PORT);
+        server.acceptPipes(parts);
+        return server;
+    }
+
+    /** The pages share memory and threads with the services. */
+    private ServerParts onlyPages(List<Route> pages) {
         var around =
                 FilterSettings.of(plan.outerFilters(), plan.filters())
                         .with(plan.admission())
                         .withProbes(new Probes(pages));
-        var dispatcher = ServerParts.of(settings, ticker, pages, around).dispatcher();
-        var server = listen(parts.with(dispatcher), port);
+        return parts.with(ServerParts.of(settings, ticker, pages, around).dispatcher());
+    }
+
+    /** Opens a management port. */
+    private Listening listen(Option<Integer> port, List<Route> pages) throws IOException {
+        var server = listen(onlyPages(pages), port);
         var at = server.address() + settings.get(HttpOptions.ROUTE_ROOT_PATH);
         LOG.log(Level.INFO, "the pages of " + port.key() + " are at " + at);
         return server;

@@ -2,6 +2,7 @@ package io.doudou.logging;
 
 import io.doudou.call.CallScope;
 import io.doudou.call.TraceParent;
+import io.doudou.hosted.ProgramLoader;
 
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -13,16 +14,28 @@ import java.util.Optional;
  * @param requestId empty outside of calls
  * @param traceParent as received; empty when the call is not traced
  * @param caller the name of a caller that has logged in; empty without a login
+ * @param program the name of the program that logs; empty unless several share the process
  */
-public record LogCall(String requestId, Optional<String> traceParent, String caller) {
+public record LogCall(
+        String requestId, Optional<String> traceParent, String caller, String program) {
 
+    static final String PROGRAM = "program";
+
+    /** Called on the thread that logs. */
     public static LogCall of(CallScope scope) {
-        return new LogCall(scope.requestId(), scope.traceParent(), scope.caller().name());
+        return new LogCall(
+                scope.requestId(),
+                scope.traceParent(),
+                scope.caller().name(),
+                ProgramLoader.currentProgram());
     }
 
     /** The call's fields, under the names used in JSON lines and logging libraries. */
     public Map<String, String> fields() {
         var fields = new LinkedHashMap<String, String>();
+        if (!program.isEmpty()) {
+            fields.put(PROGRAM, program);
+        }
         if (!requestId.isEmpty()) {
             fields.put("requestId", requestId);
         }

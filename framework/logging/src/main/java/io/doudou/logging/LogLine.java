@@ -55,6 +55,7 @@ public record LogLine(
         time(line, LocalDateTime.ofInstant(time, zone)).append(' ');
         line.append(coloured ? colour() : "").append(levelPadded()).append(coloured ? OFF : "");
         line.append(' ').append(coloured ? DIM : "");
+        LogText.append(line, call.program().isEmpty() ? "" : call.program() + " ");
         LogText.append(line, shortLogger());
         var id = call.requestId();
         LogText.append(line, id.isEmpty() ? "" : " [" + id + "]");
@@ -107,8 +108,11 @@ public record LogLine(
         line.append(",\"durationMs\":").append(request.millis());
     }
 
-    private static void field(StringBuilder line, String name, Object value) {
-        var jsonName = RESERVED_NAMES.contains(name) ? name + "_" : name;
+    private void field(StringBuilder line, String name, Object value) {
+        boolean isTaken =
+                RESERVED_NAMES.contains(name)
+                        || (name.equals(LogCall.PROGRAM) && !call.program().isEmpty());
+        var jsonName = isTaken ? name + "_" : name;
         if (value instanceof String text) {
             member(line, jsonName, text);
         } else {

@@ -2,6 +2,7 @@ package io.doudou.logging;
 
 import io.doudou.call.CallScope;
 import io.doudou.call.RecordedStep;
+import io.doudou.hosted.ProgramLoader;
 
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +19,12 @@ import java.util.logging.Logger;
  */
 public final class StepLog extends Handler {
 
-    private final List<RecordedStep> listeners = new CopyOnWriteArrayList<>();
+    private final List<Listener> listeners = new CopyOnWriteArrayList<>();
+
+    /**
+     * @param program empty unless several share the process
+     */
+    private record Listener(RecordedStep step, String program) {}
 
     private StepLog() {}
 
@@ -30,7 +36,8 @@ public final class StepLog extends Handler {
     }
 
     /** Passes the warnings outside of any step to a listener, until the result is run. */
-    public static Runnable listen(RecordedStep listener) {
+    public static Runnable listen(RecordedStep step) {
+        var listener = new Listener(step, ProgramLoader.currentProgram());
         var handler = installed();
         handler.ifPresent(each -> each.listeners.add(listener));
         return () -> handler.ifPresent(each -> each.listeners.remove(listener));
@@ -44,7 +51,15 @@ public final class StepLog extends Handler {
         }
         return severity < Level.WARNING.intValue()
                 ? List.of()
-                : installed().map(each -> List.copyOf(each.listeners)).orElse(List.of());
+                : installed().map(StepLog::ofThisProgram).orElse(List.of());
+    }
+
+    private List<RecordedStep> ofThisProgram() {
+        var program = ProgramLoader.currentProgram();
+        return listeners.stream()
+                .filter(it -> program.isEmpty() || it.program().equals(program))
+                .map(Listener::step)
+                .toList();
     }
 
     /**

@@ -121,7 +121,7 @@ class LogWriterTest {
                         message,
                         "",
                         Optional.empty(),
-                        new LogCall("id-7", trace, "ada"),
+                        new LogCall("id-7", trace, "ada", ""),
                         Optional.empty(),
                         Map.of());
         assertThat(line.json())

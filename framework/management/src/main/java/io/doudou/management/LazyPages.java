@@ -1,5 +1,6 @@
 package io.doudou.management;
 
+import io.doudou.hosted.ProgramLoader;
 import io.doudou.http.Handler;
 import io.doudou.http.Surface;
 import io.doudou.time.Ticker;
@@ -26,7 +27,21 @@ final class LazyPages {
     }
 
     Handler handler(Page page) {
+        var program = ProgramLoader.current();
+        if (page == Page.PROMETHEUS && program != null && joinsScrape(program)) {
+            return _ -> prometheus().page(program.metrics());
+        }
         return request -> loaded(page).handle(request);
+    }
+
+    /** False for the pages that the warm-up mounts after those of the program. */
+    private boolean joinsScrape(ProgramLoader program) {
+        return program.metrics().putIfAbsent(program.program(), () -> prometheus().programText())
+                == null;
+    }
+
+    private Prometheus prometheus() {
+        return (Prometheus) loaded(Page.PROMETHEUS);
     }
 
     private synchronized Handler loaded(Page page) {

@@ -65,6 +65,26 @@ record MetricFamily(String name, List<String> lines) {
         return new MetricFamily(prefix + name, renamed.toList());
     }
 
+    /** Each sample with one more label. As in Prometheus, a label of that name is renamed. */
+    MetricFamily labelled(String label, String value) {
+        var pair = label + "=" + MetricsText.quoted(value);
+        var changed = lines.stream().map(it -> isHead(it) ? it : labelled(it, label, pair));
+        return new MetricFamily(name, changed.toList());
+    }
+
+    private static String labelled(String sample, String label, String pair) {
+        var metric = nameIn(sample);
+        var rest = sample.substring(metric.length());
+        if (!rest.startsWith("{")) {
+            return metric + "{" + pair + "}" + rest;
+        }
+        // Within a value, a quote has a backslash before it.
+        var others =
+                rest.replaceFirst(
+                        "(^\\{|(?<!\\\\)\",)" + label + "=\"", "$1exported_" + label + "=\"");
+        return metric + "{" + pair + (rest.startsWith("{}") ? "" : ",") + others.substring(1);
+    }
+
     String text() {
         return String.join("\n", lines) + "\n";
     }

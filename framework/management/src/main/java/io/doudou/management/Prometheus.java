@@ -24,10 +24,12 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
@@ -72,8 +74,29 @@ final class Prometheus implements Handler {
     }
 
     @Override
-    public Response handle(Request request) throws IOException, InterruptedException {
-        registerJvm();
+    public Response handle(Request request) throws InterruptedException {
+        return page(text(true));
+    }
+
+    /**
+     * The page of a process with several programs.
+     *
+     * @param programs the {@link #programText} of each, by its name
+     */
+    Response page(Map<String, Callable<String>> programs) throws Exception {
+        return page(ProcessMetrics.of(programs, nodeText() + jvmText()));
+    }
+
+    private Response page(String text) {
+        return Response.of(200, writer.getContentType(), text.getBytes(UTF_8));
+    }
+
+    /** The metrics without those that a process has once. */
+    String programText() throws InterruptedException {
+        return text(false);
+    }
+
+    private String text(boolean hasProcess) throws InterruptedException {
         var isOfPool =
                 application.figures().stream()
                         .collect(
@@ -85,14 +108,24 @@ final class Prometheus implements Handler {
                         + MetricsText.of(WorkerStatus.figures(application.workers()))
                         + MetricsText.of(isOfPool.getOrDefault(false, List.of()))
                         + MetricsText.of(queues.all())
-                        + MetricsText.of(List.of(busyThreads.metric(), nodeInfo()));
+                        + (hasProcess ? nodeText() : "");
         var shared = statusText() + MetricsText.of(isOfPool.getOrDefault(true, List.of()));
-        var ofJvm = new ByteArrayOutputStream();
-        writer.write(ofJvm, jvm.scrape());
-        var page =
-                libraries.between(
-                        own, shared, ofJvm.toString(UTF_8) + MetricsText.of(JvmMeters.now()));
-        return Response.of(200, writer.getContentType(), page.getBytes(UTF_8));
+        return libraries.between(own, shared, hasProcess ? jvmText() : "");
+    }
+
+    private String nodeText() {
+        return MetricsText.of(List.of(busyThreads.metric(), nodeInfo()));
+    }
+
+    private String jvmText() {
+        registerJvm();
+        var text = new ByteArrayOutputStream();
+        try {
+            writer.write(text, jvm.scrape());
+        } catch (IOException impossible) {
+            throw new UncheckedIOException(impossible);
+        }
+        return text.toString(UTF_8) + MetricsText.of(JvmMeters.now());
     }
 
     /**

@@ -3,6 +3,7 @@ package io.doudou.telemetry;
 import io.doudou.api.Api;
 import io.doudou.call.CallScope;
 import io.doudou.call.SpanRecorder;
+import io.doudou.hosted.ProgramLoader;
 import io.doudou.http.Tracing;
 import io.opentelemetry.api.GlobalOpenTelemetry;
 import io.opentelemetry.api.OpenTelemetry;
@@ -26,6 +27,9 @@ import java.util.function.Supplier;
 public final class Telemetry implements Tracing {
 
     private static final String SCOPE = "io.doudou";
+
+    /** The resource names the process, which may have several programs. */
+    private static final String PROGRAM = "doudou.program";
 
     private static final SpanRecorder.Span UNRECORDED =
             new SpanRecorder.Span() {
@@ -89,6 +93,10 @@ public final class Telemetry implements Tracing {
                         .setParent(parent)
                         .setAllAttributes(description.attributes())
                         .startSpan();
+        var program = ProgramLoader.currentProgram();
+        if (!program.isEmpty()) {
+            span.setAttribute(PROGRAM, program);
+        }
         var context = parent.with(span);
         var scope = Contexts.scope(context, CallScope.current());
         return new RecordedSpan(span, context, scope, description);

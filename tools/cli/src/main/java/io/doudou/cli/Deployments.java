@@ -52,7 +52,12 @@ final class Deployments {
      */
     List<Deployment> checked() {
         var services = options.services(context);
-        if (services.size() > 1
+        var process = OneProcessBuild.pushed(context);
+        if (process.filter(it -> !it.home().equals(options.project(services.getFirst())))
+                .isPresent()) {
+            OneProcessBuild.refuseSingleService(context);
+        }
+        if ((services.size() > 1 || process.isPresent())
                 && !context.environment().getOrDefault("GDD_DB_URL", "").isEmpty()) {
             throw Failure.usageError(
                     "GDD_DB_URL in the environment would give all services one database; put it"
@@ -88,7 +93,7 @@ final class Deployments {
                         takesOver,
                         !takesOver && hasDefaultsBefore(StricterRule.DEPLOY_REMOVES_EDITS),
                         !hasDefaultsBefore(StricterRule.RENDERED_DEPLOYMENT),
-                        build.place(project),
+                        build.place(project).filter(_ -> OneProcessBuild.pushed(context).isEmpty()),
                         () -> build.service(project).or(() -> built(home)));
         service.check(request);
         var programs =

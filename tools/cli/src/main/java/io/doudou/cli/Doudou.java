@@ -67,6 +67,7 @@ public final class Doudou implements Runnable {
                     Push.class,
                     Render.class,
                     Run.class,
+                    SettingsCommand.class,
                     Update.class);
 
     private final CommandContext context;
@@ -147,6 +148,7 @@ public final class Doudou implements Runnable {
                         .addSubcommand(new SystemDocument(context))
                         .addSubcommand(run)
                         .addSubcommand(new Pack(context))
+                        .addSubcommand(new SettingsCommand(context))
                         .addSubcommand(new Push(context))
                         .addSubcommand(new Render(context))
                         .addSubcommand(new CanDeploy(context))

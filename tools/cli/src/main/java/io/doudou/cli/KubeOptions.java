@@ -7,6 +7,7 @@ import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.project.BuildTool;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.SystemFolder;
 
 import picocli.CommandLine.Option;
 
@@ -52,9 +53,15 @@ final class KubeOptions {
                 folder -> BuildTool.isBuild(folder) ? context.buildTool().home() : folder);
     }
 
-    /** The {@link CommandContext#services}, unless a file names one. */
+    /** The {@link CommandContext#services}, unless a file names one, or they are one process. */
     List<CommandContext> services(CommandContext context) {
-        return file.isPresent() ? List.of(context) : context.services();
+        if (file.isPresent()) {
+            return List.of(context);
+        }
+        return OneProcessBuild.pushed(context)
+                .filter(_ -> SystemFolder.isRoot(context.folder()))
+                .map(process -> List.of(context.in(process.home())))
+                .orElseGet(context::services);
     }
 
     String service(CommandContext context) {

@@ -5,6 +5,7 @@ import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.pack.DebianPackage;
 import io.doudou.cli.pack.PackedProtocols;
 import io.doudou.cli.pack.PackedService;
+import io.doudou.cli.pack.Packing;
 import io.doudou.cli.pack.StartScript;
 import io.doudou.cli.pack.StaticContent;
 import io.doudou.cli.pack.ZipArchive;
@@ -32,6 +33,7 @@ import java.util.concurrent.Callable;
             "",
             "  doudou svc pack",
             "  doudou svc pack --runtime --zip      for machines without Java",
+            "  doudou svc pack --one-process        the whole system as one program",
             ""
         })
 final class Pack implements Callable<Integer> {
@@ -68,7 +70,11 @@ final class Pack implements Callable<Integer> {
             packing.addRuntime();
         }
         var findings = new FindingList(context.terminal(), context.environment());
-        ProjectContracts.buildRelease(context).forEach(service -> pack(service, findings));
+        if (packing.isOneProcess(context)) {
+            pack(OneProcessBuild.of(context, ProjectContracts.buildRelease(context)), findings);
+        } else {
+            ProjectContracts.buildRelease(context).forEach(service -> pack(service, findings));
+        }
         findings.print();
         return 0;
     }
@@ -78,7 +84,23 @@ final class Pack implements Callable<Integer> {
         var packed = packing.pack(context, service, Manifests.serviceName(home), !withoutCache);
         var protocols = PackedProtocols.of(service);
         findings.addFolder(service, packed.needsLogin(), protocols.isPresent());
-        var script = new StartScript(packed, protocols);
+        finish(service, packed, new StartScript(packed, protocols));
+    }
+
+    private void pack(OneProcessBuild system, FindingList findings) {
+        var packed = packing.pack(context, system, !withoutCache);
+        for (var service : system.services()) {
+            var needsLogin = new Packing(service, system.name()).needsLogin();
+            findings.addToOneProcess(service, needsLogin, PackedProtocols.of(service).isPresent());
+        }
+        finish(system.gateway(), packed, new StartScript(packed));
+    }
+
+    /**
+     * @param service the one that has the port
+     */
+    private void finish(Service service, PackedService packed, StartScript script) {
+        var home = service.project().home();
         show(home, script.write());
         script.writeForWindows();
         packing.runtimeWarning(System.getProperty("os.name", ""))

@@ -30,6 +30,24 @@ final class PackOptions {
                             + " connections and files are real.")
     private boolean trainsMain;
 
+    @Option(
+            names = OneProcessBuild.FLAG,
+            description = "At the root of a system: make one program of all services.")
+    private boolean oneProcess;
+
+    /**
+     * @throws Failure if it is asked for where it cannot work
+     */
+    boolean isOneProcess(CommandContext context) {
+        if (oneProcess && trainsMain) {
+            throw Failure.usageError("--train-main does not work with " + OneProcessBuild.FLAG);
+        }
+        if (oneProcess) {
+            OneProcessBuild.requireSystem(context, OneProcessBuild.FLAG);
+        }
+        return oneProcess;
+    }
+
     boolean hasRuntime() {
         return runtime;
     }
@@ -48,9 +66,17 @@ final class PackOptions {
 
     /** Packages a built service into the project's output folder. */
     PackedService pack(CommandContext context, Service service, String name, boolean hasCache) {
-        var packed = new Packing(service, name).run();
+        return complete(context, new Packing(service, name).run(), hasCache);
+    }
+
+    /** Packages all services into the output folder of their system. */
+    PackedService pack(CommandContext context, OneProcessBuild system, boolean hasCache) {
+        return complete(context, system.pack(), hasCache);
+    }
+
+    private PackedService complete(CommandContext context, PackedService packed, boolean hasCache) {
         HiddenFiles.warnings(packed).forEach(context.terminal()::warning);
-        var fingerprints = service.project().output().resolve("doudou/pack");
+        var fingerprints = packed.folder().resolveSibling("doudou/pack");
         if (runtime) {
             new JavaRuntime(context.shell(), context.terminal()).update(packed, fingerprints);
         } else {

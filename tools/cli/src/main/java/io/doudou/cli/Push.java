@@ -43,6 +43,8 @@ import java.util.stream.Stream;
             "",
             "  doudou svc push -r registry.example.com/team",
             "  doudou svc push -r registry.example.com/team --runtime      starts in half the time",
+            "  doudou svc push -r registry.example.com/team --one-process  one image for the"
+                    + " system",
             ""
         })
 final class Push implements Callable<Integer> {
@@ -108,7 +110,38 @@ final class Push implements Callable<Integer> {
     @Override
     public Integer call() {
         var platforms = platforms();
+        OneProcessBuild.refuseSingleService(context);
+        boolean isOneProcess = packing.isOneProcess(context);
         var services = ProjectContracts.buildRelease(context);
+        if (isOneProcess) {
+            push(OneProcessBuild.of(context, services), platforms);
+        } else {
+            pushEach(services, platforms);
+        }
+        var findings = new FindingList(context.terminal(), context.environment());
+        services.forEach(findings::addPods);
+        findings.print();
+        return 0;
+    }
+
+    private void push(OneProcessBuild system, List<String> platforms) {
+        if (!isRendered(system.gateway())) {
+            throw new Failure(
+                    OneProcessBuild.FLAG
+                            + " needs the files in deploy; run first: doudou svc render");
+        }
+        var rendering = new SystemBuild(context, system.services()).rendering(system);
+        var checked = new Checked(system.gateway(), rendering.staticFolder(), rendering::write);
+        push(checked, packing.pack(context, system, packing.hasRuntime()), tag(), platforms);
+    }
+
+    private void pushEach(List<Service> services, List<String> platforms) {
+        if (OneProcessBuild.pushed(context).isPresent()) {
+            context.terminal()
+                    .warning(
+                            "this splits the one process into its services; to keep it, push with "
+                                    + OneProcessBuild.FLAG);
+        }
         var rendered = services.stream().filter(this::isRendered).toList();
         var build =
                 Optional.of(services)
@@ -123,11 +156,7 @@ final class Push implements Callable<Integer> {
                                                 : checked(it))
                         .toList();
         var tag = tag();
-        checked.forEach(each -> push(each, tag, platforms));
-        var findings = new FindingList(context.terminal(), context.environment());
-        services.forEach(findings::addPods);
-        findings.print();
-        return 0;
+        checked.forEach(each -> push(each, pack(each.service()), tag, platforms));
     }
 
     /**
@@ -188,13 +217,16 @@ final class Push implements Callable<Integer> {
         }
     }
 
-    private void push(Checked checked, String tag, List<String> platforms) {
+    private PackedService pack(Service service) {
+        var name = Manifests.serviceName(service.project().home());
+        // The class cache needs --runtime: it is valid only for the exact JVM that created it.
+        return packing.pack(context, service, name, packing.hasRuntime());
+    }
+
+    private void push(Checked checked, PackedService packed, String tag, List<String> platforms) {
         var service = checked.service();
         var home = service.project().home();
-        var name = Manifests.serviceName(home);
-        // The class cache needs --runtime: it is valid only for the exact JVM that created it.
-        var packed = packing.pack(context, service, name, packing.hasRuntime());
-        var image = repository.replaceFirst("/+$", "") + "/" + prefix + name + ":" + tag;
+        var image = repository.replaceFirst("/+$", "") + "/" + prefix + packed.name() + ":" + tag;
         var options = new ArrayList<>(options(service, packed, image, platforms));
         checked.staticFolder()
                 .map(folder -> new ServiceImage(packed).options(new StaticContent(folder)))

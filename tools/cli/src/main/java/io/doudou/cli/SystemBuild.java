@@ -3,11 +3,13 @@ package io.doudou.cli;
 import io.doudou.cli.kube.DeclaredOptions;
 import io.doudou.cli.kube.DeployedSystem;
 import io.doudou.cli.kube.Environment;
+import io.doudou.cli.kube.MachineSettings;
 import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.kube.Rendering;
 import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.project.Service;
 import io.doudou.cli.project.SystemFolder;
+import io.doudou.system.SystemKeys;
 
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -74,17 +76,64 @@ final class SystemBuild {
      * @throws Failure if one is missing or wrong
      */
     Rendering rendering(Service service) {
+        var rendering = checked(service);
+        printChanges(service, rendering);
+        printLeftAtHome(service, rendering);
+        return rendering;
+    }
+
+    /** The same for the whole system as one process. */
+    Rendering rendering(OneProcessBuild system) {
+        var all = system.services().stream().map(this::checked).toList();
+        var gateway = all.get(system.services().indexOf(system.gateway()));
+        var joined = gateway.asOneProcess(all, system.profile(context));
+        printChanges(system.gateway(), joined);
+        for (int i = 0; i < all.size(); i++) {
+            printLeftAtHome(system.services().get(i), all.get(i));
+        }
+        return joined;
+    }
+
+    /**
+     * The settings of these services on plain machines.
+     *
+     * @throws Failure if one is missing or wrong
+     */
+    MachineSettings machineSettings(List<Service> services, SystemKeys keys) {
+        var settings = new MachineSettings(keys);
+        for (var service : services) {
+            var home = service.project().home();
+            settings.add(
+                    Environment.of(home, context.environment()),
+                    service,
+                    place(home).orElseThrow(),
+                    this::isDeclared);
+        }
+        return settings;
+    }
+
+    private Rendering checked(Service service) {
         var home = service.project().home();
         var environment = Environment.of(home, context.environment());
         var rendering = new Rendering(environment, service, place(home), this::isDeclared);
+        rendering.warnings().forEach(context.terminal()::warning);
+        return rendering;
+    }
+
+    private void printChanges(Service service, Rendering rendering) {
+        var home = service.project().home();
         var terminal = context.terminal();
-        rendering.warnings().forEach(terminal::warning);
         var changed = rendering.changedSettings();
         if (!changed.isEmpty()) {
             terminal.line(
                     "  %s gets other values of: %s"
                             .formatted(Manifests.serviceName(home), String.join(", ", changed)));
         }
+    }
+
+    private void printLeftAtHome(Service service, Rendering rendering) {
+        var home = service.project().home();
+        var terminal = context.terminal();
         var local = rendering.leftAtHome();
         if (!local.isEmpty()) {
             terminal.line(
@@ -94,7 +143,6 @@ final class SystemBuild {
                                             Manifests.serviceName(home),
                                             String.join(", ", local))));
         }
-        return rendering;
     }
 
     private boolean isDeclared(String name) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.cli.kube.ControlPlane;
 import io.doudou.cli.kube.Kubelet;
+import io.doudou.testkit.DatabaseServer;
+import io.doudou.testkit.FreePort;
 import io.doudou.testkit.ServerProcess;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -27,8 +29,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One scenario in the three ways to run a system. Its code is in the resource folder {@code
- * scenario}, and each new feature adds to it. {@code -Dseed} repeats an order of starts.
+ * One scenario in the four ways to run a system. Its code is in the resource folder {@code
+ * scenario}, and each new feature adds to it. {@code -Dseed} repeats an order of starts, and {@code
+ * -Dtest=ShopScenarioTest#asOneProcess} chooses one way.
  */
 @Tag("system")
 @Timeout(value = 25, unit = TimeUnit.MINUTES)
@@ -48,7 +51,7 @@ class ShopScenarioTest {
     private static Path shop;
     private static String testOutput;
 
-    /** The run of the shop's tests also compiles the scenario for the other two ways. */
+    /** The run of the shop's tests also compiles the scenario for the other ways. */
     @BeforeAll
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
     static void extendAndTestTheShop() throws Exception {
@@ -106,6 +109,52 @@ class ShopScenarioTest {
                 System.out.println(run.log());
             }
         }
+    }
+
+    @Test
+    void asOneProcess() throws Exception {
+        try (var database = DatabaseServer.postgres();
+                var process = new ServerProcess("shop")) {
+            int port = FreePort.find();
+            packAsOneProcess(database, port);
+            Files.copy(shop.resolve("target/settings/shop.env"), process.folder().resolve(".env"));
+            process.begin(
+                    List.of(
+                            "env",
+                            "-i",
+                            "-C",
+                            process.folder().toString(),
+                            "PATH=/usr/bin:/bin",
+                            "JAVA_HOME=" + System.getProperty("java.home"),
+                            "JAVA_OPTS=-XX:TieredStopAtLevel=1",
+                            shop.resolve("target/shop/bin/shop").toString()));
+            try {
+                process.awaitPort(port);
+                var gateway = "http://127.0.0.1:" + port;
+                user.run(home, scenario(gateway).toArray(String[]::new));
+                assertThat(user.run(home, "curl", "-sSf", "--noproxy", "*", gateway + "/"))
+                        .isEqualTo(Files.readString(shop.resolve("gateway/public/index.html")));
+            } finally {
+                process.signal("TERM");
+                process.awaitEnd();
+                System.out.println(process.log());
+            }
+        }
+    }
+
+    /** As the last chapter does it, with a profile that the other ways do not read. */
+    private static void packAsOneProcess(DatabaseServer database, int port) throws Exception {
+        Files.write(shop.resolve(".env.small"), DeployedShop.PATIENT);
+        Files.writeString(
+                shop.resolve("gateway/.env.small"),
+                "GDD_PORT=%d\nGDD_MANAGE_PORT=%d\n".formatted(port, FreePort.find()));
+        for (var service : List.of("accounts", "catalog", "orders", "payments", "shipping")) {
+            Files.writeString(
+                    shop.resolve(service, ".env.small"), "GDD_DB_URL=" + database.newDatabase());
+        }
+        var commands =
+                "doudou svc pack --one-process --no-cache; doudou svc settings --one-process";
+        System.out.println(user.run(shop, "env", "GDD_ENV=small", "sh", "-ec", commands));
     }
 
     @Test

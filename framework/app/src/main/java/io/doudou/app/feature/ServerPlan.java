@@ -9,6 +9,7 @@ import io.doudou.http.Tracing;
 import io.doudou.http.client.Clients;
 import io.doudou.http.dispatch.Admission;
 import io.doudou.http.loop.Engine;
+import io.doudou.http.memory.MemoryBudget;
 import io.doudou.http.server.Listening;
 import io.doudou.http.server.ServerParts;
 import io.doudou.option.Option;
@@ -48,9 +49,11 @@ public final class ServerPlan {
     private Function<Route, Optional<Tracing>> tracing = _ -> Optional.empty();
     private Optional<PortRole> forwarding = Optional.empty();
     private Optional<LentPort> lentPort = Optional.empty();
+    private Optional<MemoryBudget> sharedMemory = Optional.empty();
     private boolean receivesEvents;
     private boolean staysRegistered;
     private boolean isCold;
+    private boolean staysInProcess;
 
     /** The means by which the application reaches other nodes. */
     public record Network(Registry registry, Engine engine, Clients clients, Ticker ticker) {}
@@ -164,6 +167,24 @@ public final class ServerPlan {
 
     public boolean staysRegistered() {
         return staysRegistered;
+    }
+
+    /** Counts the memory for clients together with that of the other servers of the process. */
+    public void shareMemory(MemoryBudget budget) {
+        sharedMemory = Optional.of(budget);
+    }
+
+    public Optional<MemoryBudget> sharedMemory() {
+        return sharedMemory;
+    }
+
+    /** Serves only the programs of this process; the port has nothing but the management pages. */
+    public void stayInProcess() {
+        staysInProcess = true;
+    }
+
+    public boolean staysInProcess() {
+        return staysInProcess;
     }
 
     /** Notes that the JVM is new, and may get production's load at once. */

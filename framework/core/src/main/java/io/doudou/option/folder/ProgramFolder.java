@@ -1,5 +1,7 @@
 package io.doudou.option.folder;
 
+import io.doudou.hosted.ProgramLoader;
+
 import org.jspecify.annotations.Nullable;
 
 import java.io.File;
@@ -34,8 +36,15 @@ public record ProgramFolder(Path working, Path home) {
                 System.getProperty("sun.java.command", ""));
     }
 
-    /** The folder from which this process takes its settings and its default database. */
+    /**
+     * The folder from which this program takes its settings and its default database. Programs that
+     * share a process have one each.
+     */
     public static Path ofSettings() {
+        var program = ProgramLoader.currentProgram();
+        if (!program.isEmpty()) {
+            return Path.of(program);
+        }
         var found = ofProcess();
         return found.isPresent() && found.get().binds() ? found.get().home() : Path.of("");
     }

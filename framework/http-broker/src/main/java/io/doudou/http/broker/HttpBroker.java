@@ -159,6 +159,14 @@ public final class HttpBroker implements Broker {
                 .toList();
     }
 
+    /** The topic, if a registration is that of a subscription without a queue. */
+    public static Optional<String> broadcastTopic(Service registered) {
+        return registered.nodes().stream()
+                .filter(_ -> registered.version().equals(Form.BROADCAST))
+                .flatMap(node -> Optional.ofNullable(node.metadata().get("topic")).stream())
+                .findFirst();
+    }
+
     private void end(String id) {
         var endpoint = endpoints.remove(id);
         if (endpoint == null) {

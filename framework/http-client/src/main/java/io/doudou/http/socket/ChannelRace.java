@@ -66,7 +66,8 @@ final class ChannelRace {
             return;
         }
         var address = untried.removeFirst();
-        var attempt = bootstrap().connect(new InetSocketAddress(address, port));
+        var server = new InetSocketAddress(address, port);
+        var attempt = bootstrap(server).connect(server);
         connecting.add(attempt.channel());
         tryNextAfterHeadStart(attempt);
         attempt.addListener(_ -> ended(attempt, address));
@@ -95,10 +96,10 @@ final class ChannelRace {
         }
     }
 
-    private Bootstrap bootstrap() {
+    private Bootstrap bootstrap(InetSocketAddress server) {
         return new Bootstrap()
                 .group(loop.eventLoop())
-                .channelFactory(loop.connections())
+                .channelFactory(loop.connections(server))
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, 0) // The caller limits the time.
                 .handler(new Initializer());

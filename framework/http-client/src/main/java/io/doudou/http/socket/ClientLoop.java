@@ -7,12 +7,14 @@ import io.netty.channel.EventLoop;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 
 /**
  * An event loop and its client connections. Confined to that loop, except for {@link #run} and
@@ -30,16 +32,16 @@ final class ClientLoop {
     private static final Logger LOG = System.getLogger(ClientLoop.class.getName());
 
     private final EventLoop loop;
-    private final ChannelFactory<? extends Channel> connections;
+    private final Function<InetSocketAddress, Channel> connections;
     private final Ticker ticker;
     private final RequestEncoder encoder = new RequestEncoder();
     private final Queue<Exchange> running = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean isCheckScheduled = new AtomicBoolean();
 
     /**
-     * @param connections creates sockets for this loop
+     * @param connections creates a channel to a server, for this loop
      */
-    ClientLoop(EventLoop loop, ChannelFactory<? extends Channel> connections, Ticker ticker) {
+    ClientLoop(EventLoop loop, Function<InetSocketAddress, Channel> connections, Ticker ticker) {
         this.loop = loop;
         this.connections = connections;
         this.ticker = ticker;
@@ -49,8 +51,8 @@ final class ClientLoop {
         return loop;
     }
 
-    ChannelFactory<? extends Channel> connections() {
-        return connections;
+    ChannelFactory<? extends Channel> connections(InetSocketAddress server) {
+        return () -> connections.apply(server);
     }
 
     RequestEncoder encoder() {

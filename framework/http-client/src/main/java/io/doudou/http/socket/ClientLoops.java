@@ -17,7 +17,7 @@ final class ClientLoops {
     ClientLoops(Engine engine, Ticker ticker) {
         this.all =
                 StreamSupport.stream(engine.loops().spliterator(), false)
-                        .map(loop -> new ClientLoop((EventLoop) loop, engine.connections(), ticker))
+                        .map(loop -> new ClientLoop((EventLoop) loop, engine::connection, ticker))
                         .toList();
     }
 

@@ -13,6 +13,8 @@ import io.netty.util.internal.PlatformDependent;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.InetSocketAddress;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** The event loops that the server and the clients of one application share. Thread-safe. */
@@ -42,9 +44,15 @@ public final class Engine implements AutoCloseable {
     private final EventLoopGroup acceptors;
     private final EventLoopGroup loops;
 
+    private final Optional<Pipes> pipes;
+
+    /** A loop's thread starts with its first task, which may come from another program. */
+    private final ClassLoader loader = Thread.currentThread().getContextClassLoader();
+
     private volatile boolean closing;
 
-    private Engine(int loopCount) {
+    private Engine(int loopCount, Optional<Pipes> pipes) {
+        this.pipes = pipes;
         this.loopCount = loopCount;
         this.acceptors = loops("doudou-accept", 1);
         this.loops = loops("doudou-loop", loopCount);
@@ -52,7 +60,7 @@ public final class Engine implements AutoCloseable {
 
     /** Starts an engine with one event loop per core. */
     public static Engine start() {
-        return start(CORES);
+        return start(CORES, Optional.empty());
     }
 
     /**
@@ -61,8 +69,15 @@ public final class Engine implements AutoCloseable {
      * @param isEncrypting whether the server uses TLS
      */
     public static Engine start(Settings settings, boolean isEncrypting) {
+        return start(settings, isEncrypting, Optional.empty());
+    }
+
+    /**
+     * @param pipes the servers of the other programs in this process
+     */
+    public static Engine start(Settings settings, boolean isEncrypting, Optional<Pipes> pipes) {
         RetiredOptions.warn(settings);
-        return start(loopCount(settings, isEncrypting, CORES));
+        return start(loopCount(settings, isEncrypting, CORES), pipes);
     }
 
     /**
@@ -76,13 +91,13 @@ public final class Engine implements AutoCloseable {
         return isEncrypting ? cores : Math.ceilDiv(cores, 2);
     }
 
-    private static Engine start(int loopCount) {
+    private static Engine start(int loopCount, Optional<Pipes> pipes) {
         disableUnlessSet("io.netty.jfr.enabled", "false");
         disableUnlessSet("io.netty.leakDetection.level", "disabled");
         if (PlatformDependent.maxDirectMemory() >= loopCount * POOLED_BYTES_PER_LOOP) {
             disableUnlessSet("io.netty.allocator.lowMemory", "false");
         }
-        return new Engine(loopCount);
+        return new Engine(loopCount, pipes);
     }
 
     /**
@@ -111,13 +126,16 @@ public final class Engine implements AutoCloseable {
 
         @Override
         public Thread newThread(Runnable loop) {
-            return super.newThread(
-                    () -> {
-                        loop.run();
-                        if (!closing) {
-                            throw new LoopEnded();
-                        }
-                    });
+            var thread =
+                    super.newThread(
+                            () -> {
+                                loop.run();
+                                if (!closing) {
+                                    throw new LoopEnded();
+                                }
+                            });
+            thread.setContextClassLoader(loader);
+            return thread;
         }
     }
 
@@ -140,9 +158,16 @@ public final class Engine implements AutoCloseable {
         return ListeningSocket::new;
     }
 
-    /** Creates client sockets for these event loops. */
-    public ChannelFactory<? extends Channel> connections() {
-        return ClientSocket::new;
+    /** Creates a client's channel for these event loops: a socket, unless the server has a pipe. */
+    public Channel connection(InetSocketAddress server) {
+        return pipes.isPresent() && pipes.get().serverAt(server) != null
+                ? new PipeChannel(pipes.get(), server)
+                : new ClientSocket();
+    }
+
+    /** The servers that are reached in memory; empty unless programs share the process. */
+    public Optional<Pipes> pipes() {
+        return pipes;
     }
 
     /** Ends all loops, whatever runs on them. Idempotent. */

@@ -28,6 +28,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 
 /**
  * An HTTP server on one port, which passes requests to the dispatcher. Used by one thread.
@@ -145,9 +146,26 @@ public final class HttpServer implements Listening {
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
                 .childOption(ChannelOption.RECVBUF_ALLOCATOR, new ReadBuffers(parts.budget()))
-                .childHandler(new ConnectionInitializer())
+                .childHandler(new ConnectionInitializer(() -> parts))
                 .bind(address)
                 .awaitUninterruptibly();
+    }
+
+    /**
+     * Gives the connections from the other programs of this process other parts than those from
+     * sockets. Call after {@link #start}.
+     */
+    @SuppressWarnings("FutureReturnValueIgnored") // A failed registration closes the channel.
+    public void acceptPipes(ServerParts served) {
+        var initializer = new ConnectionInitializer(() -> served);
+        engine.pipes()
+                .orElseThrow()
+                .listen(
+                        (InetSocketAddress) listener().localAddress(),
+                        channel -> {
+                            channel.pipeline().addLast(initializer);
+                            engine.loops().register(channel);
+                        });
     }
 
     /** Keeps TLS handshakes from starving the requests while their code is not compiled yet. */
@@ -209,7 +227,10 @@ public final class HttpServer implements Listening {
      * to accept them until the selector of the closed channel has run once more, which it has when
      * a later task runs.
      */
-    private static void stopListening(Channel listener) {
+    private void stopListening(Channel listener) {
+        if (engine.pipes().isPresent() && listener.localAddress() instanceof InetSocketAddress at) {
+            engine.pipes().get().stopListening(at);
+        }
         listener.close().awaitUninterruptibly();
         listener.eventLoop().schedule(() -> {}, 1, TimeUnit.MILLISECONDS).awaitUninterruptibly();
     }
@@ -235,6 +256,13 @@ public final class HttpServer implements Listening {
     @SuppressWarnings(
             "FutureReturnValueIgnored") // Nothing waits for a rejected connection to close.
     private final class ConnectionInitializer extends ChannelInitializer<Channel> {
+
+        private final Supplier<ServerParts> served;
+
+        ConnectionInitializer(Supplier<ServerParts> served) {
+            this.served = served;
+        }
+
         @Override
         protected void initChannel(Channel channel) {
             var serverLoop = Objects.requireNonNull(loops.get(channel.eventLoop()), "not our loop");
@@ -246,14 +274,14 @@ public final class HttpServer implements Listening {
             } else if (tls.isPresent()) {
                 channel.pipeline()
                         .addLast(tls.get().context().newHandler(channel.alloc()))
-                        .addLast(new Tls.ProtocolNegotiator(() -> parts, serverLoop));
+                        .addLast(new Tls.ProtocolNegotiator(served, serverLoop));
                 if (isCold) {
                     serverLoop.handshakes().add(channel);
                 }
             } else {
-                var http1 = new Http1Connection(() -> parts, serverLoop, channel);
+                var http1 = new Http1Connection(served, serverLoop, channel);
                 channel.pipeline()
-                        .addLast(new PrefaceHandler(() -> parts, serverLoop, http1))
+                        .addLast(new PrefaceHandler(served, serverLoop, http1))
                         .addLast(http1);
             }
         }

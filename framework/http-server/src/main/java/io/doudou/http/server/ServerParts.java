@@ -65,6 +65,18 @@ public record ServerParts(
      */
     public static ServerParts of(
             Settings settings, Ticker ticker, List<Route> routes, FilterSettings around) {
+        return of(settings, ticker, routes, around, budget(settings, ticker));
+    }
+
+    /**
+     * @param budget may be shared with other servers of the process
+     */
+    public static ServerParts of(
+            Settings settings,
+            Ticker ticker,
+            List<Route> routes,
+            FilterSettings around,
+            MemoryBudget budget) {
         var limits = limits(settings);
         var deadline = new Deadline(limits.requestNanos());
         var ids = new RequestIds(new Random().nextLong());
@@ -79,7 +91,6 @@ public record ServerParts(
                                         StricterRule.TRANSLATED_FAULTS.binds(settings)))
                         .withErrorForm(around.errors().fallback());
         var threads = new HandlerThreads();
-        var budget = budget(settings, ticker);
         var log = new AccessLog(ticker, around.admission().keysIn("query"));
         var scope = new Scope(ticker, deadline, ids, around.admission().keysIn("header"));
         var builtIn = builtIn(settings, log, scope, budget);
@@ -155,7 +166,7 @@ public record ServerParts(
      * The memory for clients is on the heap or outside of it. Unless the operator has chosen a
      * size, it is half of the smaller of the two.
      */
-    private static MemoryBudget budget(Settings settings, Ticker ticker) {
+    public static MemoryBudget budget(Settings settings, Ticker ticker) {
         var configured = settings.get(HttpOptions.MEMORY_BYTES_MAX);
         var available =
                 Math.min(

@@ -51,6 +51,18 @@ public final class FindingList {
      * @param hasProtocols whether that script chooses the protocols
      */
     public void addFolder(Service service, boolean needsLogin, boolean hasProtocols) {
+        add(service, it -> noted(ShippedSettings.ofProfile(it)), facts(needsLogin, hasProtocols));
+    }
+
+    /** The same for a service that is packed with the others of its system. */
+    public void addToOneProcess(Service service, boolean needsLogin, boolean hasProtocols) {
+        add(
+                service,
+                it -> noted(ShippedSettings.inOneProcess(it)),
+                facts(needsLogin, hasProtocols));
+    }
+
+    private static Set<Fact> facts(boolean needsLogin, boolean hasProtocols) {
         var facts = EnumSet.noneOf(Fact.class);
         if (needsLogin) {
             facts.add(Fact.PACKED_WITH_LOGIN);
@@ -58,11 +70,10 @@ public final class FindingList {
         if (hasProtocols) {
             facts.add(Fact.PRESET_PROTOCOLS);
         }
-        add(service, this::profile, facts);
+        return facts;
     }
 
-    private ShippedSettings profile(Environment environment) {
-        var settings = ShippedSettings.ofProfile(environment);
+    private ShippedSettings noted(ShippedSettings settings) {
         lacksProfile |= !settings.isComplete();
         return settings;
     }

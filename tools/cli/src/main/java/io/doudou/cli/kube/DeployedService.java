@@ -96,12 +96,26 @@ public final class DeployedService {
         if (!hasChanged) {
             terminal.line("Nothing has changed since the last deployment.");
         }
+        Environment.at(file.path()).ifPresent(this::warnOfProgramsApart);
         if (plan.existing().isEmpty()
                 && Workload.in(plan.wanted()).stream().anyMatch(it -> it.desiredReplicas() == 1)) {
             terminal.line(
                     "With one node, maintenance of its machine interrupts the service; see replicas"
                             + " in "
                             + (file.isRendered() ? "kustomization.yaml." : "the file."));
+        }
+    }
+
+    /** They would go on with the queues and jobs of the system, with their old code. */
+    private void warnOfProgramsApart(Environment environment) {
+        for (var home : environment.programs()) {
+            var name = Manifests.serviceName(home);
+            if (!name.equals(service)
+                    && kubectl.workloads().stream().anyMatch(it -> it.name().equals(name))) {
+                terminal.warning(
+                        "%s still runs apart, too; remove it in its folder: %s shutdown"
+                                .formatted(name, environment.command()));
+            }
         }
     }
 
@@ -280,7 +294,7 @@ public final class DeployedService {
         }
         var home = environment.get().home();
         return environment.get().missingFiles().isEmpty()
-                ? PodSettings.committed(home, environment.get().profile(), request.environment())
+                ? environment.get().ofWorkload(request.environment())
                 : PodSettings.withoutFiles(home, request.environment());
     }
 

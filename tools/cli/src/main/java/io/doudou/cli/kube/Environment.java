@@ -3,6 +3,7 @@ package io.doudou.cli.kube;
 import io.doudou.cli.edit.FileText;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.SystemFolder;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 
@@ -30,6 +31,9 @@ public record Environment(Path home, String name) {
 
     /** The annotation of a workload that names its environment. */
     static final String[] MARK = {"metadata", "annotations", "doudou.io/environment"};
+
+    /** The fact that lists the programs, in the files of a system as one process. */
+    static final String PROGRAMS = "one process";
 
     private static final String DEFAULT = "default";
 
@@ -89,6 +93,37 @@ public record Environment(Path home, String name) {
         return PodSettings.committed(home, profile(), Map.of());
     }
 
+    /** The settings from which its pods get theirs: of all programs, if they are one process. */
+    PodSettings ofWorkload(Map<String, String> overrides) {
+        return programs().isEmpty()
+                ? PodSettings.committed(home, profile(), overrides)
+                : new ProcessProfile(this, programs(), overrides).ofPods();
+    }
+
+    /** The folders of the programs, if these are the files of a system as one process. */
+    List<Path> programs() {
+        return Stream.of(fact(PROGRAMS).split(", "))
+                .filter(it -> !it.isEmpty())
+                .map(home::resolveSibling)
+                .toList();
+    }
+
+    /** That of the gateway, if the system around this folder was last pushed as one process. */
+    public Optional<Environment> ofOneProcess() {
+        return SystemFolder.around(home).stream()
+                .flatMap(system -> system.modules().stream())
+                .map(module -> new Environment(module, name))
+                .filter(it -> !it.programs().isEmpty())
+                .findFirst();
+    }
+
+    /** Whether the profile has neither a secret nor its file. */
+    public boolean lacksChosen(String secret) {
+        var own = settings();
+        return Stream.of(secret, secret + PodSettings.FILE)
+                .noneMatch(it -> own.isChosen(it) && !own.value(it).isEmpty());
+    }
+
     /** The files of the profile that the last rendering has read, and that this clone lacks. */
     List<String> missingFiles() {
         return Stream.of(fact("profile").split(", "))
@@ -129,6 +164,10 @@ public record Environment(Path home, String name) {
                 .ifPresentOrElse(
                         tree -> values.putAll(ContainerSettings.of(tree, service).texts()),
                         () -> values.putAll(committed.shipped()));
+        return asSettings(values);
+    }
+
+    static Settings asSettings(Map<String, String> values) {
         var settings = Settings.none();
         for (var entry : values.entrySet()) {
             settings = settings.with(Option.text(entry.getKey(), ""), entry.getValue());

@@ -84,10 +84,11 @@ final class Kustomizations {
     /** Lists the services of a system, so that one folder stands for the whole environment. */
     private static Written writeIndex(SystemFolder system, Environment environment) {
         var folder = new Environment(system.root(), environment.name()).folder();
+        var process = environment.ofOneProcess();
         var resources =
                 system.modules().stream()
                         .map(home -> new Environment(home, environment.name()))
-                        .filter(Environment::exists)
+                        .filter(it -> process.map(it::equals).orElseGet(it::exists))
                         .map(it -> "  - " + link(folder, it.folder()))
                         .sorted()
                         .collect(Collectors.joining("\n"));

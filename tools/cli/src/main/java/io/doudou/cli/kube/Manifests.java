@@ -297,7 +297,7 @@ public final class Manifests {
                 .findFirst();
     }
 
-    static String label(String name) {
+    public static String label(String name) {
         var label = name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]+", "-");
         var cut = label.substring(0, Math.min(label.length(), NAME_CHARS_MAX));
         var valid = cut.replaceAll("^[^a-z]+|-+$", "");

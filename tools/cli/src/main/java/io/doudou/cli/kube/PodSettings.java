@@ -6,6 +6,7 @@ import io.doudou.cli.project.Project;
 import io.doudou.cli.project.Repository;
 import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.scaffold.ExampleLogins;
+import io.doudou.hosted.ProgramVariables;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.option.SettingsFiles;
@@ -18,10 +19,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -112,6 +115,12 @@ final class PodSettings {
     private final Map<String, String> shipped = new TreeMap<>();
     private final List<String> examples = new ArrayList<>();
     private final List<String> local = new ArrayList<>();
+
+    /** For one process: the setting that each variable stands for. Otherwise empty. */
+    private final Map<String, Part> parts = new TreeMap<>();
+
+    /** A setting of one of the programs in a process. */
+    private record Part(PodSettings settings, String name) {}
 
     /**
      * Where the values come from.
@@ -213,6 +222,33 @@ final class PodSettings {
         return copy;
     }
 
+    /**
+     * The settings of a process with several programs.
+     *
+     * @param programs by their names
+     */
+    static PodSettings joined(JoinedNames names, Map<String, PodSettings> programs) {
+        var front = Objects.requireNonNull(programs.get(names.front()));
+        var none = new Source(front.profile(), List.of(), _ -> Optional.empty(), _ -> false, true);
+        var joined = new PodSettings(front.project, none);
+        programs.forEach((program, own) -> joined.add(own, name -> names.of(program, name)));
+        return joined;
+    }
+
+    private void add(PodSettings own, Function<String, Optional<String>> variable) {
+        for (var name : Stream.concat(own.names().stream(), own.examples.stream()).toList()) {
+            variable.apply(name).ifPresent(it -> parts.putIfAbsent(it, new Part(own, name)));
+        }
+        own.shipped.forEach(
+                (name, value) -> variable.apply(name).ifPresent(it -> shipped.put(it, value)));
+        own.examples.forEach(name -> variable.apply(name).ifPresent(examples::add));
+    }
+
+    /** Asks the program whose setting a variable is. */
+    private <T> Optional<T> ofPart(String name, BiFunction<PodSettings, String, T> question) {
+        return Optional.ofNullable(parts.get(name)).map(it -> question.apply(it.settings, it.name));
+    }
+
     /** The settings of the files alone, of the profile that the environment selects. */
     static PodSettings ofProfile(Path project, Map<String, String> environment) {
         var key = Settings.ENVIRONMENT.key();
@@ -244,12 +280,23 @@ final class PodSettings {
 
     /** The names in the files. */
     Set<String> names() {
+        if (!parts.isEmpty()) {
+            return new TreeSet<>(parts.keySet());
+        }
         var names = new TreeSet<>(Set.of(DATABASE));
         readFiles()
                 .filter(file -> isShipped(files, file))
                 .forEach(file -> names.addAll(SettingsFiles.variables(file).keySet()));
         names.remove(ShippedSettings.ACCEPT);
         return names;
+    }
+
+    /** All settings in the files that have a value. */
+    Map<String, String> values() {
+        var values = new TreeMap<String, String>();
+        names().forEach(name -> values.put(name, value(name)));
+        values.values().removeIf(String::isEmpty);
+        return values;
     }
 
     private Stream<Path> readFiles() {
@@ -271,7 +318,7 @@ final class PodSettings {
 
     /** Whether the profile or the process sets it, even to nothing. */
     boolean isChosen(String name) {
-        return source.chosen().test(name);
+        return ofPart(name, PodSettings::isChosen).orElseGet(() -> source.chosen().test(name));
     }
 
     /** Whether the manifests take a setting over in another form than its text. */
@@ -373,6 +420,15 @@ final class PodSettings {
 
     /** As for a running service, they may be above the project. */
     List<Path> filesOfProfile() {
+        if (!parts.isEmpty()) {
+            return parts.values().stream()
+                    .map(Part::settings)
+                    .distinct()
+                    .flatMap(it -> it.filesOfProfile().stream())
+                    .distinct()
+                    .sorted()
+                    .toList();
+        }
         return profile().isEmpty() ? List.of() : files.named(".env." + profile());
     }
 
@@ -398,6 +454,10 @@ final class PodSettings {
 
     /** Whether name or value show that a setting is secret, however its option is declared. */
     boolean looksSecret(String name) {
+        return ofPart(name, PodSettings::looksSecret).orElseGet(() -> hasCredential(name));
+    }
+
+    private boolean hasCredential(String name) {
         return CredentialPatterns.match(name, value(name))
                 && !(source.isCommitted() && SWITCH_OR_TIME.matcher(value(name)).matches());
     }
@@ -414,7 +474,8 @@ final class PodSettings {
 
     /** Whether a setting is missing, or has a value that is only for the developer's machine. */
     boolean isUnusable(String name) {
-        return value(name).isEmpty() || isExample(name) || isOfThisMachine(name);
+        return ofPart(name, PodSettings::isUnusable)
+                .orElseGet(() -> value(name).isEmpty() || isExample(name) || isOfThisMachine(name));
     }
 
     /** Names of settings whose addresses lead to the developer's machine only. */
@@ -435,7 +496,9 @@ final class PodSettings {
 
     /** The prefix of all paths, including those of the health checks. */
     String rootPath() {
-        return value("GDD_ROUTE_ROOT_PATH");
+        var name = "GDD_ROUTE_ROOT_PATH";
+        var ofFront = ProgramVariables.prefix(BuiltSystem.nameOf(project)) + name;
+        return value(parts.containsKey(ofFront) ? ofFront : name);
     }
 
     Duration grace() {
@@ -473,6 +536,7 @@ final class PodSettings {
 
     /** The value of a setting; empty if it has none. */
     String value(String name) {
-        return source.values().apply(name).orElse("").strip();
+        return ofPart(name, PodSettings::value)
+                .orElseGet(() -> source.values().apply(name).orElse("").strip());
     }
 }

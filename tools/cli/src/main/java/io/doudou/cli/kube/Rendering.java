@@ -3,13 +3,12 @@ package io.doudou.cli.kube;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.cli.edit.FileText;
+import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Service;
 import io.doudou.codec.tree.Json;
 import io.doudou.contract.Contract;
-import io.doudou.option.MisspeltSettings;
-import io.doudou.option.Settings;
 import io.doudou.option.SettingsFiles;
 import io.doudou.system.SystemOptions;
 import io.doudou.system.Wiring;
@@ -17,6 +16,7 @@ import io.doudou.system.Wiring;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,11 +38,6 @@ public final class Rendering {
     static final String NO_REGISTRY = "not-pushed.invalid/";
 
     private static final String CONTRACTS = "contracts of the image";
-    private static final String SIGNING_KEYS = "GDD_LOGIN_SIGNING_KEYS";
-
-    /** Addresses of this machine in the example of a new project, which pods do without. */
-    private static final Set<String> DISPENSABLE =
-            Set.of(PodSettings.DATABASE, "GDD_LOGIN_KEY_SET", "GDD_HTTP_TRUSTED_PROXIES");
 
     private final Environment environment;
     private final Service program;
@@ -52,7 +47,10 @@ public final class Rendering {
     private final PodSettings fitted;
     private final Set<String> nonSecret;
     private final Set<String> live;
-    private final List<String> misspelt;
+    private final FittedSettings own;
+
+    /** For one process: the renderings of its programs. Otherwise empty. */
+    private final List<Rendering> together;
 
     /**
      * @param isOfAnother whether another program of the system declares a setting
@@ -69,20 +67,72 @@ public final class Rendering {
         this.system = system;
         this.settings = environment.settings();
         requireInput();
-        try (var options = DeclaredOptions.of(program)) {
-            this.nonSecret = options.nonSecret();
-            this.live = options.live();
-            var unknown =
-                    settings.shipped().keySet().stream()
-                            .filter(it -> !options.names().contains(it))
-                            .filter(isOfAnother.negate());
-            this.misspelt = MisspeltSettings.among(unknown.toList(), List.copyOf(options.names()));
-            var missing = missing(options);
-            var secrets = missing.stream().filter(Predicate.not(this::isPlain)).toList();
-            this.fitted = settings.fitted(unused(options, isOfAnother), Set.copyOf(secrets));
-            requireValues(options, missing.stream().filter(this::isPlain).toList());
-        }
+        this.own = new FittedSettings(environment, program, system, isOfAnother);
+        this.fitted = own.fitted();
+        this.nonSecret = own.nonSecret();
+        this.live = own.live();
+        this.together = List.of();
         requireProtections();
+    }
+
+    private Rendering(Rendering gateway, List<Rendering> all, ProcessProfile profile) {
+        this.environment = gateway.environment;
+        this.program = gateway.program;
+        this.service = gateway.service;
+        this.own = gateway.own;
+        // The process derives its wiring itself, and has no folder of live settings for each.
+        this.system = Optional.empty();
+        this.live = Set.of();
+        this.together = all;
+        this.settings = profile.ofPods();
+        this.fitted =
+                profile.ofPods(
+                        all.stream()
+                                .collect(
+                                        Collectors.toMap(
+                                                Rendering::folder, Rendering::withDatabase)));
+        var names = profile.names();
+        this.nonSecret =
+                all.stream()
+                        .flatMap(
+                                it ->
+                                        it.nonSecret.stream()
+                                                .flatMap(
+                                                        name ->
+                                                                names
+                                                                        .of(it.folder(), name)
+                                                                        .stream()))
+                        .collect(Collectors.toSet());
+        if (settings.isRegistry("memory")) {
+            throw new Failure(
+                    "GDD_REGISTRY=memory is for a process without replicas, but Kubernetes starts"
+                            + " several; remove it");
+        }
+    }
+
+    /**
+     * The files of a system as one process. They take the place of this gateway's, so that its
+     * Service, certificate and patches stay, and either form can replace the other while it runs.
+     *
+     * @param all those of all programs, with this one
+     */
+    public Rendering asOneProcess(List<Rendering> all, ProcessProfile profile) {
+        return new Rendering(this, all, profile);
+    }
+
+    private String folder() {
+        return BuiltSystem.nameOf(environment.home());
+    }
+
+    /** A database in a file would be lost with the pod. */
+    private PodSettings withDatabase() {
+        var secrets = new HashSet<>(fitted.examples());
+        if (program.project().usesDatabase()
+                && !fitted.shipped().containsKey("DB_HOST")
+                && !fitted.isFromFile(PodSettings.DATABASE)) {
+            secrets.add(PodSettings.DATABASE);
+        }
+        return fitted.fitted(own.unused(), secrets);
     }
 
     private void requireInput() {
@@ -102,67 +152,11 @@ public final class Rendering {
         Kustomizations.requireNoOther(environment);
     }
 
-    private List<String> missing(DeclaredOptions options) {
-        return options.required().stream()
-                .filter(key -> options.spellings(key).stream().allMatch(settings::isUnusable))
-                .toList();
-    }
-
-    private boolean isPlain(String name) {
-        return nonSecret.contains(name) && !settings.looksSecret(name);
-    }
-
-    /** The secrets at the root of a system that are meant for other programs. */
-    private Set<String> unused(DeclaredOptions options, Predicate<String> isOfAnother) {
-        var names = options.names();
-        return settings.names().stream()
-                .filter(name -> !isPlain(name) && settings.origin(name).startsWith("../"))
-                .filter(
-                        name ->
-                                switch (name) {
-                                    case SIGNING_KEYS ->
-                                            system.filter(DeployedSystem::hasOtherIssuer)
-                                                    .isPresent();
-                                    case PodSettings.DATABASE -> !program.project().usesDatabase();
-                                    default -> !names.contains(name) && isOfAnother.test(name);
-                                })
-                .collect(Collectors.toSet());
-    }
-
-    private void requireValues(DeclaredOptions options, List<String> missing) {
-        var values = new TreeMap<>(fitted.shipped());
-        settings.names().stream()
-                .filter(PodSettings::isAdopted)
-                .forEach(name -> values.put(name, settings.value(name)));
-        var mistakes = new ArrayList<>(options.mistakes(values, settings::origin));
-        missing.stream()
-                .filter(name -> !settings.local().contains(name))
-                .forEach(name -> mistakes.add(name + " is required; set it in " + profileFile()));
-        for (var name : settings.local()) {
-            if (!DISPENSABLE.contains(name)) {
-                mistakes.add(
-                        "%s is an address of this machine (from %s); set it in %s, even if to nothing"
-                                .formatted(name, settings.origin(name), profileFile()));
-            }
-        }
-        if (!mistakes.isEmpty()) {
-            throw new Failure(
-                    "%s cannot run with the settings for %s".formatted(service, environment.name()),
-                    mistakes.stream().map(it -> "  " + it).toList());
-        }
-    }
-
-    private String profileFile() {
-        return environment.profile().isEmpty()
-                ? ".env.prod, with GDD_ENV=prod"
-                : ".env." + environment.profile();
-    }
-
     /** The only use of {@code .env}: it stops the step, and never changes its result. */
     private void requireProtections() {
         var manifest = new ManifestSettings(tree(NO_REGISTRY + service));
         new Protections(settings, manifest, environment.rendered()).require(service, _ -> false);
-        var here = ofThisMachine();
+        var here = own.ofThisMachine();
         var lost =
                 new ArrayList<>(
                         new Protections(here, manifest, environment.rendered()).missing(service));
@@ -176,22 +170,17 @@ public final class Rendering {
                     "only .env sets %s, and nothing of that file is shipped"
                             .formatted(String.join(", ", lost)),
                     List.of(
-                            "  Set it in %s, even if to nothing.".formatted(profileFile()),
+                            "  Set it in %s, even if to nothing.".formatted(own.profileFile()),
                             "  A value for all environments that is no secret belongs into"
                                     + " .env.example."));
         }
-    }
-
-    private PodSettings ofThisMachine() {
-        return new PodSettings(
-                environment.home(), Map.of(Settings.ENVIRONMENT.key(), environment.profile()));
     }
 
     /** What the user may expect of the files, and they do not have. */
     public List<String> warnings() {
         var warnings = new ArrayList<>(Manifests.warningsOfNewFile(fitted));
         warnings.addAll(settings.fileWarnings());
-        warnings.addAll(misspelt);
+        warnings.addAll(own.misspelt());
         system.ifPresent(it -> warnings.addAll(it.warningsOfAddresses(ownValues())));
         var ignored = settings.ignored().stream().filter(settings::isChosen).toList();
         if (!ignored.isEmpty()) {
@@ -209,7 +198,7 @@ public final class Rendering {
                 && settings.systemSeeds().isEmpty()) {
             warnings.add(
                     "the gateway will find no service until GDD_MEM_SEED in %s names the headless Service of one, such as usersvc-headless"
-                            .formatted(profileFile()));
+                            .formatted(own.profileFile()));
         }
         return warnings;
     }
@@ -223,11 +212,7 @@ public final class Rendering {
 
     /** The settings that only {@code .env} has. */
     public List<String> leftAtHome() {
-        var names = settings.names();
-        return ofThisMachine().shipped().keySet().stream()
-                .filter(name -> !names.contains(name) || settings.value(name).isEmpty())
-                .filter(name -> !settings.isChosen(name))
-                .toList();
+        return own.leftAtHome();
     }
 
     /** The settings that get another value than the present files have. */
@@ -248,7 +233,7 @@ public final class Rendering {
 
     /** The folder with the static files of a gateway, if the settings name one. */
     public Optional<Path> staticFolder() {
-        return Optional.of(settings.value("GDD_GATEWAY_STATIC"))
+        return Optional.of(environment.settings().value("GDD_GATEWAY_STATIC"))
                 .filter(folder -> program.isGateway() && !folder.isEmpty())
                 .map(environment.home()::resolve);
     }
@@ -271,7 +256,11 @@ public final class Rendering {
 
     /** A warning if {@link #write()} gives objects that do not fit their image. */
     public Optional<String> imageWarning() {
-        var advice = "; run: " + environment.command() + " push -r REPOSITORY";
+        var advice =
+                "; run: "
+                        + environment.command()
+                        + (together.isEmpty() ? " push" : " push --one-process")
+                        + " -r REPOSITORY";
         if (!isPushed()) {
             return Optional.of(service + " has no image yet" + advice);
         }
@@ -293,7 +282,14 @@ public final class Rendering {
     }
 
     private String wiring() {
-        return system.map(it -> hash(it.ownFacts())).orElse("");
+        return together.isEmpty()
+                ? system.map(it -> hash(it.ownFacts())).orElse("")
+                : hash(
+                        together.stream()
+                                .map(it -> it.folder() + it.wiring())
+                                .sorted()
+                                .toList()
+                                .toString());
     }
 
     /** Whether the image of an environment is known to have other contracts than these classes. */
@@ -345,6 +341,10 @@ public final class Rendering {
                                         settings, new ManifestTree(body, environment.rendered())),
                                 wiring,
                                 contracts);
+        if (!together.isEmpty()) {
+            var programs = together.stream().map(Rendering::folder).sorted().toList();
+            header += "# %s: %s\n".formatted(Environment.PROGRAMS, String.join(", ", programs));
+        }
         var written = new ArrayList<Manifests.Written>();
         written.add(
                 Kustomizations.write(environment.rendered(), header.replace(" \n", "\n") + body));
@@ -363,7 +363,7 @@ public final class Rendering {
                         nonSecret,
                         live,
                         program.isGateway(),
-                        program.project().usesDatabase());
+                        together.isEmpty() && program.project().usesDatabase());
         return new ManifestTree(
                 settings.isGossip() ? text.statefulSet() : text.deployment(),
                 environment.rendered());
@@ -391,7 +391,8 @@ public final class Rendering {
     /** Whether the settings of this machine are those that the files were rendered from. */
     static boolean isCurrent(Environment environment) {
         var tree = ManifestTree.read(environment.rendered());
-        return fingerprint(environment.settings(), tree).equals(environment.fact("settings"));
+        return fingerprint(environment.ofWorkload(Map.of()), tree)
+                .equals(environment.fact("settings"));
     }
 
     /** Has only the name of a value that the files do not show, so that it tells no secret. */
@@ -403,7 +404,7 @@ public final class Rendering {
         return hash(
                 settings.names().stream()
                         .filter(it -> !settings.value(it).isEmpty())
-                        .filter(it -> !it.equals(PodSettings.DATABASE))
+                        .filter(it -> !it.matches("(\\w+__)?" + PodSettings.DATABASE))
                         .map(
                                 it ->
                                         shown.contains(it) || PodSettings.isAdopted(it)

@@ -4,9 +4,11 @@ import io.doudou.cli.edit.FileText;
 import io.doudou.cli.kube.ContainerSettings.Text;
 import io.doudou.cli.kube.ContainerSettings.Unknown;
 import io.doudou.cli.kube.ContainerSettings.Value;
+import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.SystemFolder;
+import io.doudou.hosted.ProgramVariables;
 import io.doudou.option.SettingsFiles;
 import io.doudou.system.SystemOptions;
 
@@ -66,8 +68,31 @@ public final class ShippedSettings {
                 true);
     }
 
+    /** Those of a program in one process, with the file of {@code svc settings}. */
+    public static ShippedSettings inOneProcess(Environment environment) {
+        if (environment.profile().isEmpty()) {
+            return UNKNOWN;
+        }
+        var all = new HashMap<String, Value>();
+        environment.settings().values().forEach((name, value) -> all.put(name, new Text(value)));
+        if (environment.settings().value("GDD_BROKER").matches("|memory")) {
+            all.put("GDD_BROKER", new Text("http"));
+        }
+        all.put(SystemOptions.GATEWAY_KEY.key(), new Unknown());
+        all.putIfAbsent(PodSettings.MANAGE_PASS, new Unknown());
+        all.putIfAbsent("GDD_MANAGE_PORT", new Unknown());
+        all.putIfAbsent(PodSettings.GOSSIP_KEY, new Unknown());
+        return new ShippedSettings(
+                "in " + environment.name(), name -> Optional.ofNullable(all.get(name)), true);
+    }
+
     /** Those of the pods, by the Kubernetes files that were last written. */
     public static ShippedSettings ofPods(Environment environment, Map<String, String> variables) {
+        var process = environment.ofOneProcess();
+        if (process.isPresent()) {
+            return ofPods(
+                    process.get(), ProgramVariables.prefix(BuiltSystem.nameOf(environment.home())));
+        }
         var home = environment.home();
         var service = Manifests.serviceName(home);
         var isRendered = environment.exists();
@@ -81,6 +106,22 @@ public final class ShippedSettings {
                 : Manifests.existing(home, service, variables)
                         .map(file -> ofFile(file, service, unknown, "in " + file.getFileName()))
                         .orElse(UNKNOWN);
+    }
+
+    /** Those of the program with this prefix, in the pods of one process. */
+    private static ShippedSettings ofPods(Environment process, String prefix) {
+        var unknown = wordsOfPatches(process);
+        unknown.add(SystemOptions.GATEWAY_KEY.key());
+        var all =
+                ofFile(
+                        process.rendered(),
+                        Manifests.serviceName(process.home()),
+                        unknown,
+                        "in " + process.name());
+        return new ShippedSettings(
+                all.origin,
+                name -> all.values.apply(prefix + name).or(() -> all.values.apply(name)),
+                all.isComplete);
     }
 
     /** The Secret of a single manifest gets these at the deployment. */

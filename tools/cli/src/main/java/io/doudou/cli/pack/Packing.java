@@ -1,6 +1,7 @@
 package io.doudou.cli.pack;
 
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Outputs;
 import io.doudou.cli.project.Service;
@@ -20,7 +21,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** Copies the jars of a service into one folder, with reproducible names and timestamps. */
 public final class Packing {
@@ -48,17 +48,16 @@ public final class Packing {
      * @throws Failure when the disk cannot be written
      */
     public PackedService run() {
-        var jar = jarName(service.module().classes());
         var packed =
                 new PackedService(
                         service.project().output().resolve(name),
                         name,
                         service.mainClass(),
-                        jar,
+                        mainJar(),
                         needsLogin());
         try {
-            put(packed.libraries(), libraries());
-            put(packed.application(), application(jar));
+            put(packed.libraries(), libraries(service.jars()));
+            put(packed.application(), application());
         } catch (IOException broken) {
             throw new Failure("cannot pack into " + packed.folder() + ": " + broken, broken);
         }
@@ -66,8 +65,13 @@ public final class Packing {
         return packed;
     }
 
+    /** The name of the jar with the main class. */
+    String mainJar() {
+        return jarName(service.module().classes());
+    }
+
     /** An IDE may have compiled a save since the build. */
-    private void refuseForeignClasses() {
+    void refuseForeignClasses() {
         for (var module : service.project().modules()) {
             if (Outputs.areDisturbed(module)) {
                 throw new Failure(
@@ -78,7 +82,7 @@ public final class Packing {
     }
 
     /** In a system, only settings protect the methods, and those are not packed. */
-    private boolean needsLogin() {
+    public boolean needsLogin() {
         var project = service.project();
         return project.isSystem()
                 && new SettingsFiles(project.home())
@@ -87,9 +91,10 @@ public final class Packing {
                                 .anyMatch(it -> !it.getOrDefault("GDD_LOGIN_ISSUER", "").isBlank());
     }
 
-    private Map<String, byte[]> libraries() throws IOException {
+    /** The files of the folder with the libraries, by their names. */
+    Map<String, byte[]> libraries(List<Path> libraries) throws IOException {
         var jars = new LinkedHashMap<String, byte[]>();
-        for (var library : service.jars()) {
+        for (var library : libraries) {
             jars.put(uniqueName(jars.keySet(), jarName(library)), content(library));
         }
         var list =
@@ -104,7 +109,8 @@ public final class Packing {
         return jars;
     }
 
-    private Map<String, byte[]> application(String first) throws IOException {
+    /** The project's own jars, by their names. */
+    Map<String, byte[]> application() throws IOException {
         var jars = new LinkedHashMap<String, byte[]>();
         var others = service.ownClasses().stream().skip(1).filter(Files::exists).toList();
         for (var own : others) {
@@ -115,7 +121,7 @@ public final class Packing {
                         .with(Attributes.Name.CLASS_PATH, classPath(List.copyOf(jars.keySet())))
                         .with(Attributes.Name.MAIN_CLASS, service.mainClass())
                         .with(service.module().classes());
-        jars.put(first, main.bytes());
+        jars.put(mainJar(), main.bytes());
         return jars;
     }
 
@@ -153,16 +159,14 @@ public final class Packing {
                 .collect(Collectors.joining(" "));
     }
 
-    private static void put(Path folder, Map<String, byte[]> files) throws IOException {
+    /** Makes a folder have these files, and no others. */
+    static void put(Path folder, Map<String, byte[]> files) throws IOException {
         Files.createDirectories(folder);
-        var old = new HashSet<Path>();
-        try (Stream<Path> all = Files.list(folder)) {
-            all.forEach(old::add);
-        }
+        var old = new HashSet<>(FileTree.files(folder));
         for (var file : files.entrySet()) {
             var path = folder.resolve(file.getKey());
             if (!old.remove(path) || !Arrays.equals(Files.readAllBytes(path), file.getValue())) {
-                Files.write(path, file.getValue());
+                FileTree.write(path, file.getValue());
             }
             ContentTime.set(path, file.getValue());
         }

@@ -2,6 +2,7 @@ package io.doudou.cli.pack;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
+import io.doudou.hosted.PackedPrograms;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
 public final class StartScript {
 
     private final PackedService service;
-    private final Map<String, String> marks = new TreeMap<>();
+    private final Map<String, String> marks;
 
     public StartScript(PackedService service) {
         this(service, Optional.empty());
@@ -28,10 +29,17 @@ public final class StartScript {
      */
     public StartScript(PackedService service, Optional<String> protocols) {
         this.service = service;
-        if (service.needsLogin()) {
+        this.marks = marks(service.needsLogin(), protocols);
+    }
+
+    /** The variables with which a packed program knows what its project had. */
+    static Map<String, String> marks(boolean needsLogin, Optional<String> protocols) {
+        var marks = new TreeMap<String, String>();
+        if (needsLogin) {
             marks.put(PackedService.LOGIN_MARK, "true");
         }
         protocols.ifPresent(it -> marks.put(PackedProtocols.MARK, it));
+        return marks;
     }
 
     /** Writes {@code bin/NAME}, which works from any folder, and returns its path. */
@@ -47,14 +55,21 @@ public final class StartScript {
                 """
                 #!/bin/sh
                 # Starts %s. Settings come from the environment, from .env in the current folder, and from
-                # options such as --port 6061. JAVA_OPTS has options of the JVM, which win over those below.
+                # %s. JAVA_OPTS has options of the JVM, which win over those below.
                 here=$(cd "$(dirname "$(readlink -f "$0")")/.." && pwd) || exit 1
                 java=%s
                 # Without a locale, Java reads variables and file names, and prints, in ASCII.
                 case $(locale charmap 2>/dev/null) in ANSI_X3.4-1968 | '') export LC_ALL=C.UTF-8 ;; esac
                 %s%sexec "$java" %s $JAVA_OPTS %s "$@"
                 """
-                        .formatted(service.name(), java, cacheCheck(), mark, flags, program);
+                        .formatted(
+                                service.name(),
+                                lastSource(),
+                                java,
+                                cacheCheck(),
+                                mark,
+                                flags,
+                                program);
         return write("bin/" + service.name(), text, "rwxr-xr-x");
     }
 
@@ -74,7 +89,7 @@ public final class StartScript {
                 """
                 @echo off
                 rem Starts %s with Java 25 or later. Settings come from the environment, from .env in the current folder,
-                rem and from options such as --port 6061. JAVA_OPTS has options of the JVM, which win over those below.
+                rem and from %s. JAVA_OPTS has options of the JVM, which win over those below.
                 setlocal
                 set "here=%%~dp0.."
                 %s
@@ -82,12 +97,19 @@ public final class StartScript {
                 """
                         .formatted(
                                 service.name(),
+                                lastSource(),
                                 java,
                                 mark,
                                 String.join(" ", PackedService.FLAGS),
                                 classPath.replace('/', '\\'),
                                 service.mainClass());
         return write("bin/" + service.name() + ".cmd", text.replace("\n", "\r\n"), "rw-r--r--");
+    }
+
+    private String lastSource() {
+        return service.mainClass().equals(PackedPrograms.MAIN)
+                ? "names such as ORDERS__GDD_DB_URL for one service"
+                : "options such as --port 6061";
     }
 
     private String marks(String command) {

@@ -1,0 +1,138 @@
+package io.doudou.cli;
+
+import io.doudou.cli.feature.EnvText;
+import io.doudou.cli.feature.SigningKey;
+import io.doudou.cli.feature.Variable;
+import io.doudou.cli.kube.Environment;
+import io.doudou.cli.pack.EnvironmentFile;
+import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.Service;
+import io.doudou.option.SettingsFiles;
+import io.doudou.system.SystemKeys;
+import io.doudou.system.SystemProgram.Trait;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+
+/** The command {@code doudou svc settings}: writes what a system needs on plain machines. */
+@Command(
+        name = "settings",
+        header = "Write the settings and keys of a system for machines without Kubernetes.",
+        description = {
+            "",
+            "Run it at the root of a system. Writes target/settings/NAME.env for each packed"
+                    + " program:",
+            "the settings of .env.example and of the profile that GDD_ENV names, the wiring, and",
+            "keys. New keys are kept in .env.PROFILE.keys, so that a second run gives the same.",
+            "",
+            "  GDD_ENV=prod doudou svc settings",
+            "  GDD_ENV=prod doudou svc settings --one-process",
+            ""
+        })
+final class SettingsCommand implements Callable<Integer> {
+
+    private final CommandContext context;
+
+    @Option(
+            names = OneProcessBuild.FLAG,
+            description = "Write one file, for the program of svc pack --one-process.")
+    private boolean oneProcess;
+
+    SettingsCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() {
+        OneProcessBuild.requireSystem(context, "svc settings");
+        var profile = Environment.of(context.folder(), context.environment()).profile();
+        if (profile.isEmpty() || profile.equals("example")) {
+            throw Failure.usageError(
+                    "name the environment, as in: GDD_ENV=prod doudou svc settings");
+        }
+        SystemSettings.restore(context);
+        var services = ProjectContracts.build(context.services(), context);
+        var build = new SystemBuild(context, services);
+        build.system().orElseThrow().check(context.terminal());
+        var keysFile = context.folder().resolve(".env." + profile + ".keys");
+        var earlier = read(keysFile);
+        var keys = new SystemKeys(earlier);
+        var files = files(services, build, keys);
+        // The keys first: files whose keys are lost could never be written again.
+        if (!keys.all().equals(earlier)) {
+            EnvironmentFile.write(
+                    keysFile,
+                    EnvironmentFile.text(
+                            "Secret keys of doudou svc settings. Keep this file.", keys.all()));
+            show(keysFile, "has the keys; keep it, and keep it secret");
+        }
+        write(files);
+        return 0;
+    }
+
+    private static Map<String, String> read(Path keysFile) {
+        var keys = SettingsFiles.variables(keysFile);
+        if (keys.isEmpty() && Files.exists(keysFile)) {
+            throw new Failure(
+                    keysFile
+                            + " has no keys that can be read; restore it, or delete it for new"
+                            + " keys");
+        }
+        return keys;
+    }
+
+    private Map<String, Map<String, String>> files(
+            List<Service> services, SystemBuild build, SystemKeys keys) {
+        var name = oneProcess ? OneProcessBuild.of(context, services).name() : "";
+        services.forEach(it -> addSigningKey(it, build));
+        var settings = build.machineSettings(services, keys);
+        settings.warnings().forEach(context.terminal()::warning);
+        return oneProcess ? Map.of(name, settings.ofOneProcess()) : settings.ofEach();
+    }
+
+    /** It goes into the profile, so that tokens stay valid when the system moves to Kubernetes. */
+    private void addSigningKey(Service service, SystemBuild build) {
+        var home = service.project().home();
+        var environment = Environment.of(home, context.environment());
+        if (build.place(home).orElseThrow().program().has(Trait.ISSUER)
+                && environment.lacksChosen(SigningKey.SETTING)) {
+            var file = home.resolve(".env." + environment.profile());
+            var text = new EnvText(Files.exists(file) ? FileTree.read(file) : new byte[0]);
+            var key = new Variable(SigningKey.SETTING, SigningKey.create(), false);
+            EnvironmentFile.write(file, text.with(key).bytes());
+            show(file, "has a new key that signs tokens");
+        }
+    }
+
+    private void write(Map<String, Map<String, String>> programs) {
+        var texts = new TreeMap<String, String>();
+        programs.forEach(
+                (name, values) ->
+                        texts.put(name, EnvironmentFile.text(comment(name), values)));
+        var folder = context.folder().resolve("target/settings");
+        PackOptions.remove(folder);
+        texts.forEach(
+                (name, text) -> {
+                    EnvironmentFile.write(folder.resolve(name + ".env"), text);
+                    show(folder.resolve(name + ".env"), "for /etc/" + name + ".env");
+                });
+    }
+
+    private static String comment(String program) {
+        return "Written by doudou svc settings, so edits are lost. Install it as /etc/%s.env."
+                .formatted(program);
+    }
+
+    private void show(Path file, String remark) {
+        var terminal = context.terminal();
+        terminal.line("  " + context.folder().relativize(file) + " " + terminal.dim(remark));
+    }
+}

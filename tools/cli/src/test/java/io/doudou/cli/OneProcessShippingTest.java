@@ -1,0 +1,167 @@
+package io.doudou.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.doudou.cli.project.FileTree;
+import io.doudou.option.SettingsFiles;
+
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** What the commands write and refuse for a system as one process, and for plain machines. */
+@Tag("thorough")
+@Timeout(value = 5, unit = TimeUnit.MINUTES)
+class OneProcessShippingTest {
+
+    private static final String PACK = "svc pack --one-process --no-cache";
+    private static final String DESK = "desk/src/main/java/depot/desk/service/";
+    private static final String RENDERED = "gateway/deploy/prod/rendered.yaml";
+
+    @TempDir private static Path shared;
+    private static Depot original;
+    @TempDir private Path folder;
+
+    @BeforeAll
+    @Timeout(value = 5, unit = TimeUnit.MINUTES)
+    static void createDepot() throws IOException {
+        original = Depot.create(shared);
+        original.letDeskCallStock();
+    }
+
+    @Test
+    void packingNamesAllThatCannotShareAProcess() throws IOException {
+        var depot = original.copyTo(folder);
+        depot.edit(DESK + "Main.java", "return app", "Zone.choose(); $0");
+        write(
+                depot,
+                DESK + "Zone.java",
+                "Zone",
+                "java.util.TimeZone.setDefault(null); System.getenv();");
+        depot.append("desk/.env.prod", "GDD_LOG_FORMAT=json");
+        FileTree.write(
+                depot.root().resolve("stock/src/main/resources/logback.xml"), "<configuration/>");
+
+        assertThat(depot.fails("prod", "", PACK))
+                .contains(
+                        "desk calls TimeZone.setDefault in depot.desk.service.Zone",
+                        "desk calls System.getenv in depot.desk.service.Zone",
+                        "GDD_LOG_FORMAT applies to the whole process",
+                        "logback.xml configures the log of the whole process");
+        assertThat(depot.root().resolve("target/depot")).doesNotExist();
+        assertThat(depot.fails("prod", "desk", PACK)).contains("works at the root of a system");
+    }
+
+    @Test
+    void aToolThatMainNeverCallsAndASettingOfAllAreNoObstacles() throws IOException {
+        var depot = original.copyTo(folder);
+        write(depot, DESK + "Tool.java", "Tool", "System.exit(1);");
+        depot.append(".env.prod", "GDD_LOG_FORMAT=json");
+
+        assertThat(depot.succeeds("prod", "", PACK + " --systemd"))
+                .contains("target/depot/bin/depot");
+        assertThat(depot.read("target/depot/depot.service"))
+                .contains("EnvironmentFile=-/etc/depot.env");
+    }
+
+    @Test
+    void theSettingsOfEachProgramHaveItsKeysAndStayTheSame() throws IOException {
+        var depot = original.copyTo(folder);
+
+        assertThat(depot.fails("", "", "svc settings")).contains("GDD_ENV=prod");
+        depot.succeeds("prod", "", "svc settings");
+
+        var desk = settings(depot, "desk");
+        var stock = settings(depot, "stock");
+        assertThat(desk.get("GDD_SYSTEM_IDENTITY")).startsWith("desk:");
+        assertThat(desk)
+                .doesNotContainKeys("STOCK_SUPPLIER", "GDD_CORS_ORIGINS", "GDD_SYSTEM_CALLERS");
+        assertThat(stock)
+                .containsEntry("STOCK_SUPPLIER", "secret-of-prod")
+                .doesNotContainKey("GDD_SYSTEM_IDENTITY");
+        assertThat(stock.get("GDD_SYSTEM_CALLERS")).startsWith("desk:");
+        for (var key : new String[] {"GDD_MEM_KEY", "GDD_SYSTEM_GATEWAY_KEY", "GDD_MANAGE_PASS"}) {
+            assertThat(settings(depot, "gateway").get(key)).hasSize(64).isEqualTo(stock.get(key));
+        }
+        for (var file : new String[] {".env.prod.keys", "target/settings/desk.env"}) {
+            assertThat(Files.getPosixFilePermissions(depot.root().resolve(file)))
+                    .isEqualTo(PosixFilePermissions.fromString("rw-------"));
+        }
+
+        depot.succeeds("prod", "", "svc settings");
+        assertThat(settings(depot, "desk")).isEqualTo(desk);
+    }
+
+    @Test
+    void inTheFileOfOneProcessASettingReachesOnlyTheServicesThatHaveItApart() throws IOException {
+        var depot = original.copyTo(folder);
+        depot.append("gateway/.env.prod", "GDD_LOGIN_DEFAULT=anyone");
+
+        depot.succeeds("prod", "", "svc settings --one-process");
+
+        assertThat(settings(depot, "depot"))
+                .containsEntry("GATEWAY__GDD_LOGIN_DEFAULT", "anyone")
+                .containsEntry("STOCK__STOCK_SUPPLIER", "secret-of-prod")
+                .containsEntry("GDD_PORT", "6060")
+                .containsEntry("GDD_MANAGE_PORT", "6061")
+                .doesNotContainKeys(
+                        "GDD_LOGIN_DEFAULT", "STOCK__GDD_PORT", "GDD_MEM_SEED", "GDD_REGISTRY");
+    }
+
+    @Test
+    void aProtectionThatOnlyTheLaptopHasStopsTheSettings() throws IOException {
+        var depot = original.copyTo(folder);
+        depot.append("stock/.env", "GDD_RATE_CALLER=5/s");
+
+        assertThat(depot.fails("prod", "", "svc settings"))
+                .contains("only .env sets GDD_RATE_CALLER");
+    }
+
+    @Test
+    void theKubernetesFilesKeepTheFormThatWasLastPushed() throws IOException {
+        var depot = original.copyTo(folder);
+        depot.append("gateway/.env.prod", "GDD_RATE_ADDRESS=5/s");
+        depot.push("prod", "", "apart");
+
+        depot.push("prod", "", "one --one-process");
+        var pushed = depot.read(RENDERED);
+        assertThat(pushed)
+                .contains("kind: Deployment", "registry.example/depot/depot:one")
+                .contains("STOCK__STOCK_CARRIER", "GATEWAY__GDD_RATE_ADDRESS")
+                .doesNotContain("secret-of-prod", "GDD_MEM_", "GDD_SYSTEM_", Depot.OF_THE_LAPTOP);
+        assertThat(depot.read("deploy/prod/kustomization.yaml"))
+                .contains("gateway")
+                .doesNotContain("stock");
+        depot.succeeds("prod", "", "svc render");
+        assertThat(depot.read(RENDERED)).isEqualTo(pushed);
+        for (var command : new String[] {"render", "deploy", "push -r registry.example/depot"}) {
+            assertThat(depot.fails("prod", "stock", "svc " + command))
+                    .contains("this system is one process");
+        }
+
+        assertThat(depot.push("prod", "", "again")).contains("this splits the one process");
+        assertThat(depot.read(RENDERED)).contains("depot/gateway:again").doesNotContain("STOCK__");
+        assertThat(depot.read("deploy/prod/kustomization.yaml")).contains("stock");
+    }
+
+    private static Map<String, String> settings(Depot depot, String name) {
+        return SettingsFiles.variables(depot.root().resolve("target/settings/" + name + ".env"));
+    }
+
+    private static void write(Depot depot, String file, String type, String code)
+            throws IOException {
+        FileTree.write(
+                depot.root().resolve(file),
+                "package depot.desk.service; final class %s { static void choose() { %s } }"
+                        .formatted(type, code));
+    }
+}
