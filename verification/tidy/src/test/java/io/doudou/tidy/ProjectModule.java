@@ -40,6 +40,7 @@ record ProjectModule(
                             "fault",
                             "figure",
                             "health",
+                            "hosted",
                             "job",
                             "memory",
                             "option",
