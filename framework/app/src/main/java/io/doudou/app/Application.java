@@ -224,7 +224,10 @@ public final class Application implements AutoCloseable, ServiceClients {
     }
 
     private static Application withExactly(Settings settings) {
-        HostedProgram.refuseEmbedded();
+        if (Host.hosted() != null) {
+            // It would have none of the program's settings, and a port of its own.
+            throw new IllegalStateException("in one process, use Application.from(args)");
+        }
         var plugins = Plugins.find();
         if (settings.hasProperties()) {
             Launch.warnOfUnknownNames(settings, plugins);

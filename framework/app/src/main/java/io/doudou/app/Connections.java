@@ -115,7 +115,7 @@ record Connections(
     }
 
     private static Registry registry(Settings settings, Plugins plugins) {
-        var hosted = HostedProgram.running();
+        var hosted = Host.hosted();
         if (hosted != null) {
             return hosted.registry();
         }
@@ -126,7 +126,7 @@ record Connections(
     }
 
     private static Engine engine(Settings settings) {
-        var hosted = HostedProgram.running();
+        var hosted = Host.hosted();
         return Engine.start(
                 settings,
                 !settings.get(HttpOptions.TLS_CERTIFICATE).isEmpty(),

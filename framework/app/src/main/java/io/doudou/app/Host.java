@@ -1,5 +1,6 @@
 package io.doudou.app;
 
+import org.jspecify.annotations.Nullable;
 import io.doudou.app.feature.Feature;
 
 import java.time.Duration;
@@ -10,12 +11,21 @@ sealed interface Host extends Feature permits OwnProcess, LiveReload, SharedProc
 
     /** The host of the calling program. */
     static Host current(Launch launch) {
-        var hosted = HostedProgram.running();
+        var hosted = hosted();
         if (hosted != null) {
             return new SharedProcess(hosted);
         }
         var port = LivePort.current();
         return port.isPresent() ? new LiveReload(port.get(), launch) : new OwnProcess(launch);
+    }
+
+    /**
+     * The program for which the calling thread works; null unless programs share the process. Any
+     * other start loads no class for that.
+     */
+    static @Nullable HostedProgram hosted() {
+        var loader = Thread.currentThread().getContextClassLoader();
+        return ClassLoader.getSystemClassLoader().equals(loader) ? null : HostedProgram.running();
     }
 
     /** Takes care of an application that {@code main} has created, and may never start. */

@@ -87,13 +87,6 @@ final class HostedProgram {
         return ProgramLoader.current() instanceof Classes own ? own.owner : null;
     }
 
-    /** Such an application would have none of the program's settings, and a port of its own. */
-    static void refuseEmbedded() {
-        if (running() != null) {
-            throw new Refusal("in one process, only Application.from(args) creates an application");
-        }
-    }
-
     private Thread thread(String name, Runnable task) {
         var thread = Thread.ofPlatform().name(name).unstarted(task);
         thread.setContextClassLoader(classes);

@@ -84,7 +84,7 @@ record Launch(Settings settings, @Nullable Logging logging) {
     }
 
     private static Settings given(String[] arguments) {
-        var hosted = HostedProgram.running();
+        var hosted = Host.hosted();
         if (hosted != null) {
             return hosted.launch(arguments);
         }
@@ -156,7 +156,7 @@ record Launch(Settings settings, @Nullable Logging logging) {
     }
 
     private static Logging logging(Settings settings) {
-        var hosted = HostedProgram.running();
+        var hosted = Host.hosted();
         if (hosted != null) {
             return hosted.process().logging();
         }
@@ -324,12 +324,12 @@ record Launch(Settings settings, @Nullable Logging logging) {
 
     /** False in live development, where newer code may take over, and beside other programs. */
     private static boolean endsProcess() {
-        return LivePort.current().isEmpty() && HostedProgram.running() == null;
+        return LivePort.current().isEmpty() && Host.hosted() == null;
     }
 
     private static RuntimeException exit(int status, Runnable print, String reason) {
         if (!endsProcess()) {
-            return HostedProgram.running() == null
+            return Host.hosted() == null
                     ? new IllegalStateException(reason)
                     : new HostedProgram.Refusal(reason);
         }

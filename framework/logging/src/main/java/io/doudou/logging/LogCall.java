@@ -27,7 +27,14 @@ public record LogCall(
                 scope.requestId(),
                 scope.traceParent(),
                 scope.caller().name(),
-                ProgramLoader.currentProgram());
+                currentProgram());
+    }
+
+    /** A program that has its process to itself loads no class for this. */
+    private static String currentProgram() {
+        var loader = Thread.currentThread().getContextClassLoader();
+        boolean isAlone = ClassLoader.getSystemClassLoader().equals(loader);
+        return isAlone ? "" : ProgramLoader.currentProgram();
     }
 
     /** The call's fields, under the names used in JSON lines and logging libraries. */

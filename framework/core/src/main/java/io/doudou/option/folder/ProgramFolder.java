@@ -41,7 +41,10 @@ public record ProgramFolder(Path working, Path home) {
      * share a process have one each.
      */
     public static Path ofSettings() {
-        var program = ProgramLoader.currentProgram();
+        var loader = Thread.currentThread().getContextClassLoader();
+        // A program that has its process to itself loads no class for this.
+        boolean isAlone = ClassLoader.getSystemClassLoader().equals(loader);
+        var program = isAlone ? "" : ProgramLoader.currentProgram();
         if (!program.isEmpty()) {
             return Path.of(program);
         }
