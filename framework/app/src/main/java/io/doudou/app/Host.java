@@ -1,7 +1,8 @@
 package io.doudou.app;
 
-import org.jspecify.annotations.Nullable;
 import io.doudou.app.feature.Feature;
+
+import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
 import java.util.Optional;

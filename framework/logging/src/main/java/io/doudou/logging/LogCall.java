@@ -24,10 +24,7 @@ public record LogCall(
     /** Called on the thread that logs. */
     public static LogCall of(CallScope scope) {
         return new LogCall(
-                scope.requestId(),
-                scope.traceParent(),
-                scope.caller().name(),
-                currentProgram());
+                scope.requestId(), scope.traceParent(), scope.caller().name(), currentProgram());
     }
 
     /** A program that has its process to itself loads no class for this. */

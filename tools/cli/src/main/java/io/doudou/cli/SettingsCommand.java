@@ -115,8 +115,7 @@ final class SettingsCommand implements Callable<Integer> {
     private void write(Map<String, Map<String, String>> programs) {
         var texts = new TreeMap<String, String>();
         programs.forEach(
-                (name, values) ->
-                        texts.put(name, EnvironmentFile.text(comment(name), values)));
+                (name, values) -> texts.put(name, EnvironmentFile.text(comment(name), values)));
         var folder = context.folder().resolve("target/settings");
         PackOptions.remove(folder);
         texts.forEach(
