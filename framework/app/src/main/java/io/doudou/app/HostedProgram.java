@@ -3,7 +3,7 @@ package io.doudou.app;
 import io.doudou.hosted.ProgramLoader;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
-import io.doudou.system.SystemProgram;
+import io.doudou.wiring.SystemProgram;
 
 import org.jspecify.annotations.Nullable;
 

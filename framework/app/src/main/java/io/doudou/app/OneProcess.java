@@ -3,8 +3,8 @@ package io.doudou.app;
 import io.doudou.hosted.ProgramVariables;
 import io.doudou.http.HttpOptions;
 import io.doudou.process.Signals;
-import io.doudou.system.SystemProgram;
-import io.doudou.system.SystemProgram.Trait;
+import io.doudou.wiring.SystemProgram;
+import io.doudou.wiring.SystemProgram.Trait;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

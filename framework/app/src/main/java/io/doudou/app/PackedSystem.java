@@ -4,8 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.hosted.PackedPrograms;
 import io.doudou.option.Settings;
-import io.doudou.system.SystemProgram;
 import io.doudou.wiring.ProgramReader;
+import io.doudou.wiring.SystemProgram;
 
 import java.io.IOException;
 import java.io.InputStreamReader;

@@ -4,11 +4,11 @@ import io.doudou.hosted.ProgramVariables;
 import io.doudou.http.HttpOptions;
 import io.doudou.option.ProgramSettings;
 import io.doudou.option.Settings;
-import io.doudou.system.SystemKeys;
-import io.doudou.system.SystemModel;
-import io.doudou.system.SystemProgram;
-import io.doudou.system.SystemProgram.Trait;
-import io.doudou.system.Wiring;
+import io.doudou.wiring.SystemKeys;
+import io.doudou.wiring.SystemModel;
+import io.doudou.wiring.SystemProgram;
+import io.doudou.wiring.SystemProgram.Trait;
+import io.doudou.wiring.Wiring;
 
 import java.io.IOException;
 import java.net.InetAddress;

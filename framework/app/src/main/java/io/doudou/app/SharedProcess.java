@@ -3,7 +3,7 @@ package io.doudou.app;
 import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
 import io.doudou.health.Check;
-import io.doudou.system.SystemProgram.Trait;
+import io.doudou.wiring.SystemProgram.Trait;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

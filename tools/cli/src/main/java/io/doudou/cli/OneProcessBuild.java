@@ -10,8 +10,8 @@ import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Service;
 import io.doudou.cli.project.SystemFolder;
-import io.doudou.system.SystemModel;
-import io.doudou.system.SystemProgram.Trait;
+import io.doudou.wiring.SystemModel;
+import io.doudou.wiring.SystemProgram.Trait;
 
 import java.nio.file.Path;
 import java.util.ArrayList;

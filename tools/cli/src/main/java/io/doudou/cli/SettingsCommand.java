@@ -9,8 +9,8 @@ import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Service;
 import io.doudou.option.SettingsFiles;
-import io.doudou.system.SystemKeys;
-import io.doudou.system.SystemProgram.Trait;
+import io.doudou.wiring.SystemKeys;
+import io.doudou.wiring.SystemProgram.Trait;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;

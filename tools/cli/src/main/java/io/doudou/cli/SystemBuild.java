@@ -9,7 +9,7 @@ import io.doudou.cli.kube.Rendering;
 import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.project.Service;
 import io.doudou.cli.project.SystemFolder;
-import io.doudou.system.SystemKeys;
+import io.doudou.wiring.SystemKeys;
 
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -2,10 +2,10 @@ package io.doudou.cli.kube;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Service;
-import io.doudou.system.LocalPostgres;
-import io.doudou.system.SystemKeys;
-import io.doudou.system.SystemProgram;
-import io.doudou.system.Wiring;
+import io.doudou.wiring.SystemKeys;
+import io.doudou.wiring.SystemProgram;
+import io.doudou.wiring.Wiring;
+import io.doudou.wiring.local.LocalPostgres;
 
 import java.util.ArrayList;
 import java.util.List;
