@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -178,7 +177,6 @@ final class ProcessSettings {
         variables.put(HttpOptions.HOST.key(), LOOPBACK);
         variables.put(
                 HttpOptions.PORT.key(), isIssuer(program) ? "" + issuerPort.getLocalPort() : "0");
-        variables.putAll(transport(own));
         return variables;
     }
 
@@ -187,20 +185,6 @@ final class ProcessSettings {
         return own.get(ApplicationOptions.BROKER).equals(Plugins.MEMORY)
                 ? Map.of(ApplicationOptions.BROKER.key(), "http")
                 : Map.of();
-    }
-
-    /** The other transports need a socket. WebSocket stays on for the clients of the gateway. */
-    private static Map<String, String> transport(Settings own) {
-        var chosen = own.get(ApplicationOptions.TRANSPORT);
-        if (Set.of("http", "grpc").contains(chosen)) {
-            return Map.of();
-        }
-        var variables = new HashMap<>(Map.of(ApplicationOptions.TRANSPORT.key(), "http"));
-        var protocols = Protocols.configured(own);
-        if (chosen.equals("websocket") && !protocols.strip().equals("all")) {
-            variables.put(ApplicationOptions.PROTOCOLS.key(), protocols + "," + chosen);
-        }
-        return variables;
     }
 
     /** The service that signs the tokens of users. */

@@ -50,8 +50,7 @@ record Protocols(Map<String, Protocol> all, List<String> enabled) {
                         .toList());
     }
 
-    /** The list that the settings or the start script choose. */
-    static String configured(Settings settings) {
+    private static String configured(Settings settings) {
         return settings.text(PACKED)
                 .filter(it -> !it.isBlank() && !settings.has(ApplicationOptions.PROTOCOLS))
                 .orElseGet(() -> settings.get(ApplicationOptions.PROTOCOLS));

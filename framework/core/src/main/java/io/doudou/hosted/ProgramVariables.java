@@ -120,6 +120,15 @@ public final class ProgramVariables {
                                         name
                                                 + " needs a cluster, but one process joins none;"
                                                 + " remove it"));
+        for (var name : List.of("GDD_TRANSPORT", "MICRO_TRANSPORT")) {
+            if (!byValue(name, programs).keySet().stream().allMatch(it -> it.matches("|http"))) {
+                sentences.add(
+                        name
+                                + " chooses a transport, but the services of one process speak"
+                                + " HTTP; remove it, and name the protocols of outside callers in"
+                                + " GDD_PROTOCOLS");
+            }
+        }
         byValue("GDD_DB_URL", programs)
                 .forEach(
                         (url, users) -> {

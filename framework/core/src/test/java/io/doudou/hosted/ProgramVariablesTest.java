@@ -56,6 +56,12 @@ class ProgramVariablesTest {
         assertThat(both("GDD_REGISTRY", "gossip")).isEmpty();
     }
 
+    @Test
+    void aTransportOtherThanHttpIsRefused() {
+        assertThat(both("GDD_TRANSPORT", "nats")).hasSize(1);
+        assertThat(both("GDD_TRANSPORT", "http")).isEmpty();
+    }
+
     private static List<String> both(String name, String value) {
         return ProgramVariables.contradictions(
                 Map.of("a", Map.of(name, value), "b", Map.of(name, value)));

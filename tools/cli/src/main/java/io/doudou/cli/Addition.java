@@ -3,7 +3,6 @@ package io.doudou.cli;
 import io.doudou.cli.feature.EnvText;
 import io.doudou.cli.feature.Feature;
 import io.doudou.cli.feature.Features;
-import io.doudou.cli.feature.IgnoredFiles;
 import io.doudou.cli.feature.Library;
 import io.doudou.cli.feature.PomText;
 import io.doudou.cli.feature.Variable;

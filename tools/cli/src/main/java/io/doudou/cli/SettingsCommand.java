@@ -8,6 +8,8 @@ import io.doudou.cli.pack.EnvironmentFile;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Service;
+import io.doudou.cli.shell.Program;
+import io.doudou.cli.shell.Shell;
 import io.doudou.option.SettingsFiles;
 import io.doudou.wiring.SystemKeys;
 import io.doudou.wiring.SystemProgram.Trait;
@@ -68,6 +70,7 @@ final class SettingsCommand implements Callable<Integer> {
         var files = files(services, build, keys);
         // The keys first: files whose keys are lost could never be written again.
         if (!keys.all().equals(earlier)) {
+            requireUntracked(keysFile, "remove it from git");
             EnvironmentFile.write(
                     keysFile,
                     EnvironmentFile.text(
@@ -105,10 +108,26 @@ final class SettingsCommand implements Callable<Integer> {
         if (build.place(home).orElseThrow().program().has(Trait.ISSUER)
                 && environment.lacksChosen(SigningKey.SETTING)) {
             var file = home.resolve(".env." + environment.profile());
+            requireUntracked(file, "name a file with the key in " + SigningKey.SETTING + "_FILE");
             var text = new EnvText(Files.exists(file) ? FileTree.read(file) : new byte[0]);
             var key = new Variable(SigningKey.SETTING, SigningKey.create(), false);
             EnvironmentFile.write(file, text.with(key).bytes());
             show(file, "has a new key that signs tokens");
+        }
+    }
+
+    /** A profile without secrets may be committed, and so would its new key be. */
+    private void requireUntracked(Path file, String remedy) {
+        var git =
+                Program.in(context.folder(), "git", "ls-files", "--error-unmatch", file.toString());
+        try {
+            if (context.shell().run(git).succeeded()) {
+                throw new Failure(
+                        "%s would get a secret key, but git tracks it; %s"
+                                .formatted(context.folder().relativize(file), remedy));
+            }
+        } catch (Shell.MissingProgram noGit) {
+            // Then nothing is committed from here.
         }
     }
 

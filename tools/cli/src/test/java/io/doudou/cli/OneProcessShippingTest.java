@@ -3,6 +3,8 @@ package io.doudou.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.cli.project.FileTree;
+import io.doudou.cli.shell.Program;
+import io.doudou.cli.shell.Shell;
 import io.doudou.option.SettingsFiles;
 
 import org.junit.jupiter.api.BeforeAll;
@@ -115,6 +117,19 @@ class OneProcessShippingTest {
                 .containsEntry("GDD_MANAGE_PORT", "6061")
                 .doesNotContainKeys(
                         "GDD_LOGIN_DEFAULT", "STOCK__GDD_PORT", "GDD_MEM_SEED", "GDD_REGISTRY");
+    }
+
+    @Test
+    void noKeyIsWrittenIntoAFileThatGitTracks() throws IOException {
+        var depot = original.copyTo(folder);
+        var keys = Files.writeString(depot.root().resolve(".env.prod.keys"), "OTHER=1\n");
+        for (var words : new String[] {"git init", "git add --force .env.prod.keys"}) {
+            assertThat(Shell.system().run(Program.in(depot.root(), words.split(" "))).status())
+                    .isZero();
+        }
+
+        assertThat(depot.fails("prod", "", "svc settings")).contains("git tracks it");
+        assertThat(keys).hasContent("OTHER=1");
     }
 
     @Test

@@ -1,7 +1,8 @@
-package io.doudou.cli.feature;
+package io.doudou.cli;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
+import io.doudou.cli.feature.Feature;
 import io.doudou.cli.project.FileTree;
 
 import java.nio.file.Files;
@@ -10,10 +11,10 @@ import java.util.List;
 import java.util.Optional;
 
 /** Keeps the files of an embedded database out of git. */
-public record IgnoredFiles(Path home) {
+record IgnoredFiles(Path home) {
 
     /** The line that the project's {@code .gitignore} needs for a feature, and lacks. */
-    public Optional<String> missingFor(Feature feature) {
+    Optional<String> missingFor(Feature feature) {
         return switch (feature.name()) {
             case "data", "flyway" -> Optional.of("/data/").filter(_ -> !ignoresData());
             case "sqlite" -> Optional.of("*.db*").filter(it -> !lines(file()).contains(it));
@@ -28,12 +29,12 @@ public record IgnoredFiles(Path home) {
                         .anyMatch(it -> it.matches("(/?\\*/|\\*\\*/)?data/?"));
     }
 
-    public Path file() {
+    Path file() {
         return home.resolve(".gitignore");
     }
 
     /** The bytes of the file with one more line, which ends as the others do. */
-    public byte[] with(String line) {
+    byte[] with(String line) {
         var text = text(file());
         var end = text.contains("\r\n") ? "\r\n" : "\n";
         var last = text.isEmpty() || text.endsWith("\n") ? "" : end;
