@@ -14,7 +14,12 @@ record BareTransactions(Statements statements) {
             return statements.atomically(work::get);
         }
         try {
-            return statements.atomically(() -> withoutSavepoints(work));
+            var session = statements.transactions().current();
+            if (session == null) {
+                return statements.atomically(() -> withoutSavepoints(work));
+            }
+            session.markWritten();
+            return session.nestedUntilCommit(() -> withoutSavepoints(work));
         } catch (StatementRefused refused) {
             // Only with a savepoint can the driver prepare a statement again by itself.
             if (Failures.isOfOutdatedStatement(refused)) {

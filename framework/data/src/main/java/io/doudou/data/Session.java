@@ -390,6 +390,15 @@ final class Session {
         return run(nest(Transaction.PLAIN, true), work);
     }
 
+    /** The same, but leaves the first few savepoints to the commit. */
+    <T extends @Nullable Object, X extends Throwable> T nestedUntilCommit(CallableOp<T, X> work)
+            throws X {
+        var part = nest(Transaction.PLAIN, true);
+        part.isKept = keptSavepoints < KEPT_SAVEPOINTS_MAX;
+        keptSavepoints += part.isKept ? 1 : 0;
+        return run(part, work);
+    }
+
     <T extends @Nullable Object, X extends Throwable> T nested(
             Transaction wanted, CallableOp<T, X> work) throws X {
         return run(nest(wanted), work);
@@ -584,6 +593,7 @@ final class Session {
         private final int librariesBefore = libraries.count();
         private final int writesBefore = libraries.writes();
         private final boolean isStatement;
+        private boolean isKept;
 
         private Nested(@Nullable Savepoint savepoint, boolean isReadOnly, boolean isStatement) {
             this.isStatement = isStatement;
@@ -602,11 +612,7 @@ final class Session {
             if (!isStatement) {
                 handOver();
             }
-            if (savepoint == null || implicitCommits > implicitCommitsBefore) {
-                return;
-            }
-            if (isStatement && !dialect.isEmbedded() && keptSavepoints < KEPT_SAVEPOINTS_MAX) {
-                keptSavepoints++;
+            if (savepoint == null || isKept || implicitCommits > implicitCommitsBefore) {
                 return;
             }
             try {
