@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Runs the framework's own statements, on which the other nodes of a service depend. */
 @Internal
@@ -41,8 +42,8 @@ public final class Housekeeping {
     /**
      * As above.
      *
-     * @param postgresSettings the columns of a query that a new transaction on PostgreSQL begins
-     *     with; may be empty
+     * @param postgresSettings a query that a new transaction on PostgreSQL begins with; may be
+     *     empty
      */
     public static <T> T transaction(Database database, String postgresSettings, Supplier<T> work) {
         var session = database.transactions().current();
@@ -81,11 +82,14 @@ public final class Housekeeping {
         var limits =
                 ((ServerEngine) database.dialect().engine())
                         .transactionLimits(IDLE_SECONDS, LOCK_SECONDS);
-        var query = sql(database, limits, limits.assignment(), _ -> true);
-        if (!settings.isEmpty()) {
-            query = Optional.of(query.map(it -> it + ", ").orElse(limits.verb()) + settings);
-        }
-        return "isolation level read committed" + query.map(it -> "; " + it).orElse("");
+        var own = sql(database, limits, limits.assignment(), _ -> true);
+        // One query costs the server less than two.
+        var queries =
+                own.isPresent() && settings.startsWith(limits.verb())
+                        ? Stream.of(own.get() + ", " + settings.substring(limits.verb().length()))
+                        : Stream.concat(own.stream(), Stream.of(settings));
+        return "isolation level read committed"
+                + queries.filter(it -> !it.isEmpty()).map(it -> "; " + it).collect(joining());
     }
 
     /**

@@ -74,7 +74,9 @@ class DeployOneProcessTest {
                         "statefulset.apps/stock");
         assertThat(podsOf("depot/gateway:again"))
                 .singleElement()
-                .satisfies(pod -> assertThat(pod).containsEntry("GDD_RATE_ADDRESS", "5/s"));
+                .satisfies(pod -> assertThat(pod).containsEntry("GDD_LIVE_SETTINGS", "/live"));
+        assertThat(cluster.kubectl("get", "cm", "gateway-live", "-o", "jsonpath={.data}"))
+                .contains("\"GDD_RATE_ADDRESS\":\"5/s\"");
         assertThat(cluster.kubectl("get", "svc", "gateway", "-o", "jsonpath={.metadata.uid}"))
                 .isEqualTo(door);
     }

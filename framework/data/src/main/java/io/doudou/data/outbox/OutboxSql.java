@@ -25,7 +25,7 @@ record OutboxSql(Database database) {
      */
     private static final String POSTGRES_PLANS =
             """
-            set_config('enable_seqscan', 'off', true), set_config('enable_sort', 'off', true),
+            select set_config('enable_seqscan', 'off', true), set_config('enable_sort', 'off', true),
                 set_config('jit', 'off', true)\
             """;
 
@@ -41,7 +41,7 @@ record OutboxSql(Database database) {
                 POSTGRES_PLANS,
                 () -> {
                     if (database.dialect() == Dialect.POSTGRES && isNested) {
-                        query("select " + POSTGRES_PLANS, _ -> true);
+                        query(POSTGRES_PLANS, _ -> true);
                     } else if (database.dialect() == Dialect.SQLITE) {
                         // SQLite waits for its lock only in a transaction that has not read yet.
                         execute("delete from [doudou_outbox] where [id] < 0");
