@@ -111,7 +111,7 @@ final class Ddl implements Callable<Integer> {
             refuse("with --reverse", "--apply", "--allow-drop", "--rename");
             return options.read(context, this::reverse);
         }
-        refuse("without --reverse", "--pre", "--table", "--domain");
+        checkFlagsOfReverse();
         var terms = options.plannerTerms();
         var tables = options.tables(context);
         var proposal = tables.propose(terms);
@@ -133,6 +133,15 @@ final class Ddl implements Callable<Integer> {
                         ? "nothing was changed"
                         : "some tables stay as they are");
         return 0;
+    }
+
+    /** go-doudou also takes a prefix and a folder when it creates tables. */
+    private void checkFlagsOfReverse() {
+        refuse("without --reverse", "--table");
+        refuse("without --reverse; put the prefix into each record's @Table(name = ...)", "--pre");
+        if (spec.commandLine().getParseResult().hasMatchedOption("--domain")) {
+            terminal.line("--domain is not needed: the records with @Table of all packages count.");
+        }
     }
 
     private void refuse(String when, String... flags) {
