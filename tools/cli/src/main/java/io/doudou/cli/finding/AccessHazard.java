@@ -61,6 +61,19 @@ enum AccessHazard implements Hazard {
         }
     },
 
+    FOREIGN_ROUTES {
+        @Override
+        public List<Finding> find(Shipment shipment) {
+            return when(
+                    shipment.isGateway()
+                            && SHARED_REGISTRIES.stream().anyMatch(shipment::usesRegistry)
+                            && shipment.settings().lacks("GDD_GATEWAY_SERVICES"),
+                    "The gateway routes the public methods of every service in the registry, also"
+                            + " those of other teams.",
+                    "List yours in GDD_GATEWAY_SERVICES.");
+        }
+    },
+
     OPEN_REGISTRATION {
         @Override
         public List<Finding> find(Shipment shipment) {
@@ -97,6 +110,10 @@ enum AccessHazard implements Hazard {
                     "Remove withExamplesOnPrefer() from the main class.");
         }
     };
+
+    /** Servers that several teams use. A gossip key or a namespace belongs to one system. */
+    private static final List<String> SHARED_REGISTRIES =
+            List.of("consul", "etcd", "eureka", "nats", "redis", "zookeeper");
 
     private static String cause(Shipment shipment) {
         return shipment.settings().isComplete()

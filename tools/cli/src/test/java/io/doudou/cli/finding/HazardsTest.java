@@ -72,6 +72,9 @@ class HazardsTest {
                     Own            |                                          |
                     Front          |                                          | open-gateway
                     Front          | GDD_LOGIN_ISSUER=x                       |
+                    Front          | GDD_LOGIN_ISSUER=x GDD_REGISTRY=consul   | foreign-routes
+                    Front          | GDD_LOGIN_ISSUER=x GDD_REGISTRY=consul GDD_GATEWAY_SERVICES=books |
+                    Front          | GDD_LOGIN_ISSUER=x GDD_REGISTRY=gossip GDD_MEM_KEY=k |
                     FrontWithBooks | GDD_LOGIN_API_KEYS=x                     | gateway-methods
                     FrontWithShelf | GDD_LOGIN_API_KEYS=x                     |
                     Plain          | GDD_LOGIN_ISSUER=x                       | any-user-writes

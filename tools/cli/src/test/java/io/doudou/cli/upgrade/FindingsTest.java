@@ -190,6 +190,16 @@ class FindingsTest {
     }
 
     @Test
+    void aProjectWithALoginLearnsThatItsTestsNeedACaller() throws IOException {
+        pom("0.4.0", "0.4.0");
+        assertThat(report("0.5.0", UpgradeStep.all(), false)).doesNotContain("needs a caller");
+
+        write("orders/src/main/resources/META-INF/doudou/needs-login", "");
+
+        assertThat(report("0.5.0", UpgradeStep.all(), false)).contains("needs a caller");
+    }
+
+    @Test
     void aStepThatNoLineCanShowNamesTheBuildFile() throws IOException {
         write("api/pom.xml", "<project/>");
 
