@@ -37,6 +37,12 @@ final class RunningShop implements AutoCloseable {
 
     /** How the programs of a shop are started. */
     interface Launch {
+
+        /** In the order of their starts. Customers call the one that is named gateway. */
+        default List<String> programs() {
+            return SERVICES;
+        }
+
         List<String> command(String service);
 
         /** The variables of a service, which may name those that run already. */
@@ -50,7 +56,7 @@ final class RunningShop implements AutoCloseable {
 
     /** Returns when an order has been paid. */
     void start(Launch launch) throws IOException {
-        for (var service : SERVICES) {
+        for (var service : launch.programs()) {
             services.put(
                     service,
                     ServerProcess.program(
@@ -151,6 +157,10 @@ final class RunningShop implements AutoCloseable {
 
     ServerProcess service(String name) {
         return Objects.requireNonNull(services.get(name), name);
+    }
+
+    Collection<String> names() {
+        return services.keySet();
     }
 
     Collection<ServerProcess> services() {

@@ -217,8 +217,17 @@ record ServerProcess(Process process, int port, Path log, Duration startTime)
 
     /** Resident memory in MB, from the Linux process table. */
     double residentMb() {
+        return memoryMb("VmRSS:");
+    }
+
+    /** The highest {@link #residentMb} since the start. */
+    double peakResidentMb() {
+        return memoryMb("VmHWM:");
+    }
+
+    private double memoryMb(String label) {
         try (var lines = Files.lines(Path.of("/proc/" + process.pid() + "/status"))) {
-            return lines.filter(line -> line.startsWith("VmRSS:"))
+            return lines.filter(line -> line.startsWith(label))
                             .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")))
                             .sum()
                     / 1024.0;

@@ -23,12 +23,15 @@ import java.util.function.ToDoubleFunction;
 record ShopBench(Report report, int periodsMax, Map<String, Double> figures) {
 
     private static final Path PACKED =
-            Path.of("verification/benchmarks/target/shops").toAbsolutePath();
-    private static final List<String> PARTS = List.of("http", "rabbitmq", "spring", "receivers");
+            Path.of("verification/benchmarks/target/shops/current").toAbsolutePath();
+    private static final List<String> PARTS =
+            List.of("http", "one", "small", "start", "rabbitmq", "spring", "receivers");
     private static final Duration DELAY = Duration.ofMillis(1);
     private static final Duration PERIOD = Duration.ofSeconds(15);
     private static final Duration LONG_PERIOD = Duration.ofSeconds(30);
     private static final int UNPAID_MAX = 100;
+
+    private static final int STARTS = 3;
 
     /** Seven minutes. */
     private static final int FIRST_PERIODS = 14;
@@ -59,7 +62,13 @@ record ShopBench(Report report, int periodsMax, Map<String, Double> figures) {
     private void run(String part) throws IOException, JOSEException {
         var http = Map.of("GDD_BROKER", "http");
         switch (part) {
-            case "http" -> measure(part, DoudouShop.packed(PACKED.resolve("current"), http));
+            case "http" -> measure(part, DoudouShop.packed(PACKED, http));
+            case "one" -> measure(part, new OneProcessShop(PACKED, ServerProcess.JVM));
+            case "small" -> measureSmallMachine();
+            case "start" -> {
+                result("http.start.ms", slowestStart(DoudouShop.packed(PACKED, http)));
+                result("one.start.ms", slowestStart(new OneProcessShop(PACKED, ServerProcess.JVM)));
+            }
             case "receivers" -> new WaitingReceivers(report, DELAY).measure();
             default -> {
                 try (var broker =
@@ -69,7 +78,7 @@ record ShopBench(Report report, int periodsMax, Map<String, Double> figures) {
                             part.equals("spring")
                                     ? new SpringShop(broker.address())
                                     : DoudouShop.packed(
-                                            PACKED.resolve("current"),
+                                            PACKED,
                                             Map.of(
                                                     "GDD_BROKER",
                                                     "rabbitmq",
@@ -184,12 +193,49 @@ record ShopBench(Report report, int periodsMax, Map<String, Double> figures) {
         }
     }
 
+    /**
+     * Overloads one process whose JVM sees little memory, while its JIT compiler needs some too.
+     */
+    private void measureSmallMachine() throws IOException, JOSEException {
+        try (var shop = new RunningShop(DELAY)) {
+            shop.start(new OneProcessShop(PACKED, OneProcessShop.SMALL_MACHINE));
+            var load = new ShopLoad(shop);
+            load.atCapacity(LONG_PERIOD.multipliedBy(2), UNPAID_MAX);
+            double rate = load.atCapacity(PERIOD, UNPAID_MAX).perSecond();
+            double offered = 3 * figures.getOrDefault("one.orders", rate);
+            result("small.offered", offered);
+            result("small.orders", load.atRate(offered, LONG_PERIOD.multipliedBy(2)).perSecond());
+            shop.awaitPayments();
+            result("small.peak.mb", shop.service("gateway").peakResidentMb());
+        }
+    }
+
+    /** The median time until the slowest program listens, with the migrations of a new database. */
+    private static double slowestStart(RunningShop.Launch launch)
+            throws IOException, JOSEException {
+        var millis = new ArrayList<Long>();
+        for (int i = 0; i < STARTS; i++) {
+            try (var shop = new RunningShop(DELAY)) {
+                shop.start(launch);
+                millis.add(
+                        shop.services().stream()
+                                .mapToLong(it -> it.startTime().toMillis())
+                                .max()
+                                .orElseThrow());
+            }
+        }
+        return millis.stream().sorted().toList().get(STARTS / 2);
+    }
+
     private void compare() {
         ratio("spring.ratio", "http.orders", "spring.orders");
         ratio("rabbitmq.spring.ratio", "rabbitmq.orders", "spring.orders");
         ratio("first.spring.ratio", "http.first.orders", "spring.first.orders");
         ratio("database.ratio", "http.database.cpu.ms", "spring.database.cpu.ms");
         ratio("memory.ratio", "http.mb", "spring.mb");
+        ratio("one.spring.ratio", "one.orders", "spring.orders");
+        ratio("one.memory.ratio", "one.mb", "spring.mb");
+        ratio("one.start.ratio", "one.start.ms", "http.start.ms");
     }
 
     private void ratio(String name, String ours, String theirs) {

@@ -23,7 +23,7 @@ record ShopCosts(Map<String, Double> totals) {
         var totals = new LinkedHashMap<String, Double>();
         totals.put(CPU, cpuMillisOfOthers());
         double compiling = 0;
-        for (var name : RunningShop.SERVICES) {
+        for (var name : shop.names()) {
             var service = shop.service(name);
             totals.put(name + "." + CPU, cpuMillis(service.pid()));
             compiling += ThreadTimes.of(service.pid()).compiling() / 1e6;
