@@ -11,6 +11,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.dispatch.Dispatcher;
 import io.doudou.http.dispatch.Endpoint;
+import io.doudou.http.dispatch.Fallback;
 import io.doudou.http.dispatch.ProtocolRequest;
 import io.doudou.http.dispatch.RouteTable;
 import io.doudou.http.dispatch.Target;
@@ -40,6 +41,29 @@ final class HoldingDispatcher extends Dispatcher {
         super(previous.dispatcher());
         this.threads = previous.threads();
         this.next = next;
+        if (previous.dispatcher().fallback() != null) {
+            setFallback(this::holdForGateway);
+        }
+    }
+
+    /** The next gateway chooses the service. */
+    private Fallback.Choice holdForGateway(Head head, Target target, long bodyBytes, String peer) {
+        Handler handler =
+                request -> {
+                    var newer = await(next);
+                    var fallback = newer.fallback();
+                    var choice =
+                            fallback == null
+                                    ? null
+                                    : fallback.choose(head, target, bodyBytes, peer);
+                    if (choice != null && choice.protocol() != null) {
+                        throw new Fault(503, "upstream.unreachable", "The gateway was reloading.");
+                    }
+                    return choice == null
+                            ? handleHeld(newer, head.method(), target, request)
+                            : handleHeld(newer, choice.found(), target, request);
+                };
+        return new Fallback.Choice(holding(head.method(), handler), null, OptionalLong.empty());
     }
 
     @Override
@@ -55,7 +79,10 @@ final class HoldingDispatcher extends Dispatcher {
 
     @Override
     public RouteTable.Found find(String method, Target target) {
-        Handler handler = request -> handleHeld(await(next), method, target, request);
+        return holding(method, request -> handleHeld(await(next), method, target, request));
+    }
+
+    private RouteTable.Found holding(String method, Handler handler) {
         var produces = Optional.of(MediaType.ANY);
         var route = new Route("", method, "", Optional.empty(), produces, handler);
         var watched = threads.watch("held");
@@ -76,10 +103,17 @@ final class HoldingDispatcher extends Dispatcher {
     private static Response handleHeld(Dispatcher newer, String method, Target target, Request held)
             throws Exception {
         var found = newer.find(method, target, FieldList.of(held.headers()));
+        return handleHeld(newer, found, target, held);
+    }
+
+    private static Response handleHeld(
+            Dispatcher newer, RouteTable.Found found, Target target, Request held)
+            throws Exception {
         var body =
                 found.endpoint().intake() == Endpoint.Intake.WHOLE ? readFully(held) : held.body();
         var request =
-                newer.request(method, target, found, held.headers(), body, held.remoteAddress());
+                newer.request(
+                        held.method(), target, found, held.headers(), body, held.remoteAddress());
         return found.endpoint().chain().handle(request);
     }
 

@@ -12,6 +12,7 @@ import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
 import io.doudou.plugin.Trust;
+import io.doudou.registry.Registry;
 import io.doudou.testkit.Certificate;
 import io.doudou.testkit.FreePort;
 import io.doudou.testkit.LogLines;
@@ -26,6 +27,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +126,40 @@ class PublicPortTest {
                 }
                 assertThat(live.addresses()).singleElement().asString().doesNotEndWith(port);
             }
+        }
+    }
+
+    @Test
+    void aRequestWaitsForAGatewayThatReloadsOrWhoseNewCodeDoesNotCompile() throws Exception {
+        var echo =
+                Route.of("Echo", "POST", "/echo", it -> Response.of(200).with(it.body()))
+                        .consuming(MediaType.WHOLE)
+                        .producing(MediaType.ANY);
+        var service = Routes.of("echo", getClass()).route(echo.asPublic());
+        var address = cluster.alone(Map.of()).serve(service).start().address();
+        var settings = Map.of("GDD_GATEWAY_SERVICES", "echo", Registry.addressKey("echo"), address);
+        try (var live = new LivePort(() -> {});
+                var http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            LivePort.Program gateway = () -> Gateway.on(cluster.alone(settings)).start();
+            live.run(gateway);
+            var request =
+                    HttpRequest.newBuilder(URI.create(live.addresses().getFirst() + "/echo"))
+                            .POST(HttpRequest.BodyPublishers.ofString("hello"))
+                            .build();
+            eventually(() -> http.send(request, BodyHandlers.ofString()).statusCode() == 200);
+
+            live.hold();
+            var beforeErrors = http.sendAsync(request, BodyHandlers.ofString());
+            assertThat(beforeErrors).failsWithin(Duration.ofMillis(300));
+            live.release();
+            assertThat(beforeErrors.get().body()).isEqualTo("hello");
+
+            live.hold();
+            live.stop();
+            var beforeReload = http.sendAsync(request, BodyHandlers.ofString());
+            assertThat(beforeReload).failsWithin(Duration.ofMillis(300));
+            live.run(gateway);
+            assertThat(beforeReload.get().body()).isEqualTo("hello");
         }
     }
 

@@ -78,6 +78,9 @@ public abstract class GatewayFeature implements Feature, Resource {
         private static final Duration POLL = Duration.ofMillis(10);
         private static final int POLLS_MAX = 6_000;
 
+        /** In a reload, requests wait for the port. So may the services that it asks. */
+        private static final int RELOAD_POLLS_MAX = 500;
+
         /** Rate limits may name other routes, which come and go. */
         @Override
         public List<Route> routes(List<Route> served, List<Route> management) {
@@ -107,18 +110,25 @@ public abstract class GatewayFeature implements Feature, Resource {
                             !plan.filters().isEmpty(),
                             plan.services().stream().anyMatch(it -> it.errors().isPresent()),
                             network.ticker()));
+            if (plan.lentPort().isPresent()) {
+                var _ = awaitRoutes(RELOAD_POLLS_MAX);
+            }
         }
 
         @Override
         public void awaitRoutes() {
+            if (!awaitRoutes(POLLS_MAX)) {
+                throw new IllegalStateException(
+                        "the gateway has not got the routes of the services");
+            }
+        }
+
+        private boolean awaitRoutes(int pollsMax) {
             try {
-                for (int polls = 0; !gateway.knowsRoutes(); polls++) {
-                    if (polls == POLLS_MAX) {
-                        throw new IllegalStateException(
-                                "the gateway has not got the routes of the services");
-                    }
+                for (int polls = 0; polls < pollsMax && !gateway.knowsRoutes(); polls++) {
                     plan.network().ticker().sleep(POLL);
                 }
+                return gateway.knowsRoutes();
             } catch (InterruptedException stopped) {
                 Thread.currentThread().interrupt();
                 throw new IllegalStateException("interrupted while the gateway started", stopped);
