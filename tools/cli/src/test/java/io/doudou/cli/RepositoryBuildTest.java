@@ -1,14 +1,19 @@
 package io.doudou.cli;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.cli.project.Compilers;
 import io.doudou.cli.project.FileTree;
+import io.doudou.cli.project.Libraries;
 import io.doudou.cli.project.Maven;
 import io.doudou.cli.project.Module;
 import io.doudou.cli.project.Reactor;
 import io.doudou.cli.project.Repository;
 import io.doudou.cli.project.RepositoryBuild;
+import io.doudou.cli.shell.Outcome;
+import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Terminal;
 
 import org.junit.jupiter.api.AutoClose;
@@ -124,6 +129,29 @@ class RepositoryBuildTest {
         write("api/src/main/java/.Texts.java.swp", "");
 
         assertThat(build.isBuilt(program)).isTrue();
+    }
+
+    @Test
+    void aPomThatIsSavedWhileMavenRunsIsReadByTheNextRun() throws IOException {
+        var pom = write("service/pom.xml", MODULE.formatted("service", PROGRAM));
+        var project = Repository.in(folder).whole();
+        var saving =
+                new ProjectShell() {
+                    @Override
+                    public Outcome run(Program maven) {
+                        assertThat(pom.toFile().setLastModified(Instant.now().toEpochMilli() + 1))
+                                .isTrue();
+                        eventually(
+                                () -> pom.toFile().lastModified() < Instant.now().toEpochMilli());
+                        return super.run(maven);
+                    }
+                };
+
+        assertThat(new Maven(saving).libraries(project).values()).noneMatch(Libraries.NONE::equals);
+        assertThat(Maven.librariesAreKnown(project)).isFalse();
+
+        var _ = new Maven(new ProjectShell()).libraries(project);
+        assertThat(Maven.librariesAreKnown(project)).isTrue();
     }
 
     @Test

@@ -7,6 +7,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -162,6 +163,17 @@ public record Libraries(List<Entry> entries) {
             }
         }
         return true;
+    }
+
+    /** Gives a new list the time at which Maven began, because it has missed a later POM. */
+    static void dateBack(Module module, FileTime started) {
+        try {
+            if (Files.getLastModifiedTime(module.libraryList()).compareTo(started) > 0) {
+                Files.setLastModifiedTime(module.libraryList(), started);
+            }
+        } catch (IOException missing) {
+            // Maven has failed before this module.
+        }
     }
 
     private boolean arePresent() {

@@ -4,9 +4,11 @@ import io.doudou.cli.shell.Outcome;
 import io.doudou.cli.shell.Program;
 import io.doudou.cli.shell.Shell;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.time.Ticker;
 
 import java.io.File;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -53,7 +55,9 @@ public final class Maven {
         }
         var found = new LinkedHashMap<Module, Libraries>();
         for (var module : project.modules()) {
-            found.put(module, Libraries.known(project, module).orElse(Libraries.NONE));
+            var libraries =
+                    Libraries.known(project, module).or(() -> Libraries.listed(project, module));
+            found.put(module, libraries.orElse(Libraries.NONE));
         }
         return found;
     }
@@ -122,10 +126,12 @@ public final class Maven {
     }
 
     private void run(Project project, String purpose, List<String> command) {
+        var started = FileTime.from(Ticker.system().now());
         try {
             run(project.root(), purpose, command);
         } finally {
             project.modules().forEach(ModuleContract::recheckInMaven);
+            project.modules().forEach(module -> Libraries.dateBack(module, started));
         }
     }
 
