@@ -66,7 +66,7 @@ final class ProjectContracts {
         var services = build(context.services(), context);
         for (var service : services) {
             refuseClashingMigrations(service, context.terminal());
-            new ProjectContracts(context, ModuleContract.of(service.project())).release();
+            new ProjectContracts(context, ModuleContract.of(service.project())).checkRelease();
             Manifests.comingName(service.project().home()).ifPresent(context.terminal()::warning);
         }
         try (var servers = context.localDatabases()) {
@@ -74,6 +74,10 @@ final class ProjectContracts {
                 new ShippedMigrations(service, servers, context.environment(), context.terminal())
                         .check();
             }
+        }
+        // Only now, or the file would protect a column that was never shipped.
+        for (var service : services) {
+            new ProjectContracts(context, ModuleContract.of(service.project())).recordFirst();
         }
         if (SystemFolder.isRoot(context.folder())) {
             checkSystem(context);
@@ -121,20 +125,30 @@ final class ProjectContracts {
         }
     }
 
-    private void release() {
-        if (modules.stream().anyMatch(ModuleContract::canBreak)
-                && modules.stream().map(ModuleContract::file).noneMatch(Files::exists)) {
+    private void checkRelease() {
+        if (lacksFile()) {
             terminal.warning(
                     "there is no %s, so nothing keeps the next version from breaking this one; run: %s"
                             .formatted(Contract.FILE, COMMAND));
             return;
         }
-        var outdated = modules.stream().filter(ModuleContract::isOutdated).toList();
-        if (outdated.stream().anyMatch(each -> each.isReleased() || wouldBeLost(each))) {
+        if (modules.stream()
+                .filter(ModuleContract::isOutdated)
+                .anyMatch(each -> each.isReleased() || wouldBeLost(each))) {
             check();
         }
+    }
+
+    private boolean lacksFile() {
+        return modules.stream().anyMatch(ModuleContract::canBreak)
+                && modules.stream().map(ModuleContract::file).noneMatch(Files::exists);
+    }
+
+    /** Writes the files that are still empty. */
+    private void recordFirst() {
+        var outdated = modules.stream().filter(ModuleContract::isOutdated).toList();
         // The first release of a service's interface is also that of its wiring.
-        if (!outdated.isEmpty()) {
+        if (!outdated.isEmpty() && !lacksFile()) {
             modules.stream()
                     .filter(it -> outdated.contains(it) || (!it.isReleased() && it.hasNews()))
                     .forEach(this::write);

@@ -213,6 +213,7 @@ class ForgivingMigrationsTest {
         var forgotten = project.run("svc pack --no-cache");
         assertThat(forgotten.output()).contains("the column note.tag", "doudou ddl migration");
         assertThat(forgotten.status()).isOne();
+        assertThat(forgotten.output()).doesNotContain("wrote");
         try (var registry = new ServerSocket(0, 1, InetAddress.ofLiteral("127.0.0.1"))) {
             var pushed = project.run("svc push -r 127.0.0.1:" + registry.getLocalPort());
             assertThat(pushed.output()).contains("the column note.tag", "doudou ddl migration");
@@ -320,7 +321,6 @@ class ForgivingMigrationsTest {
         // The migration may ship one version before the record.
         assertThat(project.run("ddl migration wider").status()).isZero();
         project.declare(", int stock, String title");
-        assertThat(project.run("svc contract --accept note.stock note.title").status()).isZero();
         var packed = project.run("svc pack --no-cache");
         assertThat(packed.status()).as(packed.output()).isZero();
         assertThat(packed.output()).contains("note.title allows null").doesNotContain("note.stock");
@@ -335,6 +335,10 @@ class ForgivingMigrationsTest {
 
         project.write("V2__tag.sql", adding("tag"));
         startsWith("id, tag", "1");
+
+        sql("insert into note values (2)");
+        project.write("V2__tag.sql", adding("label"));
+        startsWith("id, label", "1");
     }
 
     @Test

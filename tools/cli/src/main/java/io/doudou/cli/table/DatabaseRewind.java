@@ -172,6 +172,9 @@ record DatabaseRewind(OwnedDatabase database, String service, Terminal terminal)
                             .formatted(names(undone), service));
             nameCopy(kept);
             var _ = withEditedComments(copy.history(), files);
+        } else if (!history.pendingOf(files).isEmpty()) {
+            // The earlier copy lacks the rows that were written beside the draft.
+            var _ = copies().add(Kind.BEFORE, history);
         }
         files.write(attempt());
     }
