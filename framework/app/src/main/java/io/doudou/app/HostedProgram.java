@@ -228,7 +228,11 @@ final class HostedProgram {
         private final HostedProgram owner;
 
         Classes(HostedProgram owner) {
-            super(owner.model.name(), new URL[] {url(owner.jar)}, owner.process.metrics());
+            super(
+                    owner.model.name(),
+                    new URL[] {url(owner.jar)},
+                    owner.process.metrics(),
+                    owner.behind.stream().<ProgramLoader>map(it -> it.classes).toList());
             this.owner = owner;
         }
 

@@ -68,6 +68,9 @@ final class DeadLetterChange {
     }
 
     private void change(NamedQueue queue) {
+        if (queue.program() != null) {
+            thread.setContextClassLoader(queue.program());
+        }
         if (kind == Kind.DELETE) {
             add(queue.deadLetters().delete(this::isChosen), 0, "");
         } else {

@@ -12,7 +12,6 @@ import io.doudou.fault.Fault;
 import io.doudou.http.Input;
 import io.doudou.http.Request;
 import io.doudou.http.Response;
-import io.doudou.http.Surface;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Shows the queues of this node and their dead letters, and replays or deletes those, for {@code
@@ -33,18 +33,18 @@ final class EventsPage {
     private static final int LISTED_MAX = 10_000;
     private static final Duration PROGRESS_WAIT = Duration.ofSeconds(1);
 
-    private final Surface.Mounted application;
+    private final Supplier<List<QueueOwner>> owners;
 
     /** The last change of each queue. Guarded by this. */
     private final Map<String, DeadLetterChange> changes = new HashMap<>();
 
-    EventsPage(Surface.Mounted application) {
-        this.application = application;
+    EventsPage(Supplier<List<QueueOwner>> owners) {
+        this.owners = owners;
     }
 
     Json queues() {
         var parts = new LinkedHashMap<List<String>, List<NamedQueue>>();
-        for (var each : NamedQueue.of(application)) {
+        for (var each : all()) {
             parts.computeIfAbsent(List.of(each.name(), each.topic()), _ -> new ArrayList<>())
                     .add(each);
         }
@@ -52,12 +52,16 @@ final class EventsPage {
         return Json.object().put("queues", queues.toList());
     }
 
+    private List<NamedQueue> all() {
+        return owners.get().stream().flatMap(it -> it.queues().stream()).toList();
+    }
+
     /** Adds up what the broker and the outboxes have of one queue. */
     private Json describe(List<NamedQueue> parts) {
         var first = parts.getFirst();
         var subscriptions = parts.stream().map(NamedQueue::subscription).toList();
         var tree = Json.object().put("queue", first.name()).put("topic", first.topic());
-        if (application.hidesAbandonedQueues()) {
+        if (owners.get().stream().anyMatch(it -> it.application().hidesAbandonedQueues())) {
             tree.put("othersUnknown", true);
         }
         var status =
@@ -229,7 +233,7 @@ final class EventsPage {
         var name = input.query("queue").required(Scalar.STRING);
         var topic = input.query("topic").optional(Scalar.STRING);
         input.throwIfInvalid();
-        var all = NamedQueue.of(application);
+        var all = all();
         var chosen =
                 all.stream()
                         .filter(each -> each.name().equals(name))

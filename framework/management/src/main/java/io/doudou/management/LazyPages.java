@@ -11,7 +11,7 @@ import java.util.Objects;
 /** Loads the management pages when the first one is requested, not at the start. Thread-safe. */
 final class LazyPages {
 
-    private final Surface.Mounted application;
+    private final QueueOwner owner;
     private final RequestMetrics metrics;
     private final Health health;
     private final Ticker ticker;
@@ -20,7 +20,7 @@ final class LazyPages {
     private Map<Page, Handler> handlers = Map.of();
 
     LazyPages(Surface.Mounted application, RequestMetrics metrics, Health health, Ticker ticker) {
-        this.application = application;
+        this.owner = QueueOwner.offered(application);
         this.metrics = metrics;
         this.health = health;
         this.ticker = ticker;
@@ -46,7 +46,7 @@ final class LazyPages {
 
     private synchronized Handler loaded(Page page) {
         if (handlers.isEmpty()) {
-            handlers = PageHandlers.of(application, metrics, health, ticker);
+            handlers = PageHandlers.of(owner, metrics, health, ticker);
         }
         return Objects.requireNonNull(handlers.get(page));
     }

@@ -4,8 +4,11 @@ import io.doudou.broker.DeadLetters;
 import io.doudou.broker.StoredQueue;
 import io.doudou.broker.Subscription;
 import io.doudou.fault.Fault;
+import io.doudou.hosted.ProgramLoader;
 import io.doudou.http.Surface.Mounted;
 import io.doudou.http.Surface.Subscribed;
+
+import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -16,8 +19,11 @@ import java.util.Optional;
 /**
  * A subscription under the name that an operator calls it by: that of its queue, or without one its
  * topic behind a colon, as in {@code :orders}, and {@code :orders:2} for the second.
+ *
+ * @param program the one for which its receiver works, if programs share the process
  */
-record NamedQueue(String name, Subscription subscription, boolean isShared) {
+record NamedQueue(
+        String name, Subscription subscription, boolean isShared, @Nullable ProgramLoader program) {
 
     /**
      * The node's subscriptions, and then the queues that its outboxes keep. A queue that it both
@@ -27,7 +33,7 @@ record NamedQueue(String name, Subscription subscription, boolean isShared) {
         var queues = new ArrayList<>(of(application.subscriptions()));
         for (var stored : application.storedQueues()) {
             var name = stored.queue().orElseGet(() -> unnamed(stored.topic(), 1));
-            queues.add(new NamedQueue(name, new StoredSubscription(stored), false));
+            queues.add(new NamedQueue(name, new StoredSubscription(stored), false, null));
         }
         return queues;
     }
@@ -43,7 +49,7 @@ record NamedQueue(String name, Subscription subscription, boolean isShared) {
                     each.queue()
                             .orElseGet(() -> unnamed(topic, unnamed.merge(topic, 1, Integer::sum)));
             if (seen.add(List.of(name, topic))) {
-                queues.add(new NamedQueue(name, each.subscription(), each.isShared()));
+                queues.add(new NamedQueue(name, each.subscription(), each.isShared(), null));
             }
         }
         return queues;
@@ -51,6 +57,10 @@ record NamedQueue(String name, Subscription subscription, boolean isShared) {
 
     private static String unnamed(String topic, int number) {
         return ":" + topic + (number == 1 ? "" : ":" + number);
+    }
+
+    NamedQueue in(@Nullable ProgramLoader owner) {
+        return new NamedQueue(name, subscription, isShared, owner);
     }
 
     String topic() {

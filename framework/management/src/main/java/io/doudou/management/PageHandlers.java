@@ -14,6 +14,7 @@ import io.doudou.management.console.ShownSettings;
 import io.doudou.time.Ticker;
 
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -31,24 +32,26 @@ final class PageHandlers {
     private final ErrorExposure errors;
     private final ConsolePages console;
 
-    private PageHandlers(
-            Surface.Mounted application, RequestMetrics metrics, Health health, Ticker ticker) {
+    private PageHandlers(QueueOwner owner, RequestMetrics metrics, Health health, Ticker ticker) {
+        var application = owner.application();
         var registryView = application.roster();
         this.application = application;
         this.health = health;
         this.documents = new Documents(application);
         this.prometheus = new Prometheus(application, metrics, registryView, ticker);
         this.registry = new RegistryPage(registryView, () -> !application.isStopping(), ticker);
-        this.events = new EventsPage(application);
+        this.events = new EventsPage(owner::withThoseBehind);
         this.logLevels = application.logLevels().map(LogLevelPage::new);
         this.access = new ConsoleAccess(ManagementOptions.ofConsole(application.settings()));
         this.errors = new ErrorExposure(application.settings());
-        this.console = new ConsolePages(application, health, events, documents, ticker);
+        // The console asks each program by itself.
+        var own = owner.program() == null ? events : new EventsPage(() -> List.of(owner));
+        this.console = new ConsolePages(application, health, own, documents, ticker);
     }
 
     static Map<Page, Handler> of(
-            Surface.Mounted application, RequestMetrics metrics, Health health, Ticker ticker) {
-        var handlers = new PageHandlers(application, metrics, health, ticker);
+            QueueOwner owner, RequestMetrics metrics, Health health, Ticker ticker) {
+        var handlers = new PageHandlers(owner, metrics, health, ticker);
         var all = new EnumMap<Page, Handler>(Page.class);
         for (var page : Page.values()) {
             all.put(page, handlers.handler(page));
