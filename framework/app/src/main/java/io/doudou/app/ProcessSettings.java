@@ -74,6 +74,7 @@ final class ProcessSettings {
         }
         this.wiring =
                 new Wiring(new SystemModel(system.name(), programs), new SystemKeys(Map.of()));
+        requireTimeToStop();
         issuerPort.bind(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0));
     }
 
@@ -111,6 +112,18 @@ final class ProcessSettings {
         }
         if (!mistakes.isEmpty()) {
             throw new IllegalArgumentException(String.join("\n", mistakes));
+        }
+    }
+
+    /** The process and its supervisor wait as long as the gateway asks for. */
+    private void requireTimeToStop() {
+        var limit = given(front().name()).get(HttpOptions.GRACE_TIMEOUT);
+        for (var program : system.programs()) {
+            if (given(program).get(HttpOptions.GRACE_TIMEOUT).compareTo(limit) > 0) {
+                throw new IllegalArgumentException(
+                        "GDD_GRACE_TIMEOUT of %s is longer than that of %s, after which the process ends; raise that one too"
+                                .formatted(program, front().name()));
+            }
         }
     }
 

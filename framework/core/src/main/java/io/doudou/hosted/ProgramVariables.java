@@ -18,10 +18,14 @@ public final class ProgramVariables {
     private static final String SEPARATOR = "__";
     private static final String FILE = "_FILE";
 
-    /** The JVM has one log, one heap and one OpenTelemetry, and the process has one scrape. */
+    /**
+     * The JVM has one log, one heap and one OpenTelemetry, and the process has one scrape. Flyway
+     * and the JVM read the environment themselves.
+     */
     private static final Pattern OF_PROCESS =
             Pattern.compile(
-                    "GDD_(ENV|LOG_(LEVEL|FORMAT|PATH)|MANAGE_ENABLE|HTTP_MEMORY_BYTES_MAX)|OTEL_.*");
+                    "GDD_(ENV|LOG_(LEVEL|FORMAT|PATH)|MANAGE_ENABLE|HTTP_MEMORY_BYTES_MAX)|OTEL_.*"
+                        + "|FLYWAY_.*|TZ|LANG|LC_[A-Z]+|JAVA_(OPTS|TOOL_OPTIONS)|JDK_JAVA_OPTIONS");
 
     /** With one value for all, programs would share their tables, or pass for each other. */
     private static final Pattern OF_ONE_PROGRAM =
@@ -128,6 +132,11 @@ public final class ProgramVariables {
                                 + " HTTP; remove it, and name the protocols of outside callers in"
                                 + " GDD_PROTOCOLS");
             }
+        }
+        if (!byValue("FLYWAY_URL", programs).keySet().stream().allMatch(String::isEmpty)) {
+            sentences.add(
+                    "FLYWAY_URL would take the migrations of all services to one database; remove"
+                            + " it, and name the server itself in each GDD_DB_URL");
         }
         byValue("GDD_DB_URL", programs)
                 .forEach(

@@ -57,6 +57,19 @@ class ProgramVariablesTest {
     }
 
     @Test
+    void whatFlywayOrTheJvmReadsThemselvesMustBeTheSameForAll() {
+        for (var name : List.of("FLYWAY_TABLE", "TZ", "JAVA_OPTS")) {
+            var programs = Map.of("desk", Map.of(name, "x"), "stock", Map.<String, String>of());
+            assertThat(ProgramVariables.contradictions(programs))
+                    .singleElement()
+                    .asString()
+                    .startsWith(name + " applies to the whole process");
+            assertThat(both(name, "x")).isEmpty();
+        }
+        assertThat(both("FLYWAY_URL", "jdbc:postgresql://db/desk")).hasSize(1);
+    }
+
+    @Test
     void aTransportOtherThanHttpIsRefused() {
         assertThat(both("GDD_TRANSPORT", "nats")).hasSize(1);
         assertThat(both("GDD_TRANSPORT", "http")).isEmpty();

@@ -48,7 +48,15 @@ class OneProcessShippingTest {
                 depot,
                 DESK + "Zone.java",
                 "Zone",
-                "java.util.TimeZone.setDefault(null); System.getenv();");
+                "java.util.TimeZone.setDefault(null); System.getenv(); new java.io.File(\"a\");");
+        depot.edit(
+                "stock/src/main/java/depot/stock/service/Main.java",
+                "return app",
+                "java.nio.file.Path.of(\"a\"); $0");
+        write(depot, DESK + "Plugin.java", "Plugin", "System.exit(1);");
+        FileTree.write(
+                depot.root().resolve("desk/src/main/resources/META-INF/services/java.lang.Object"),
+                "depot.desk.service.Plugin # a comment\n");
         depot.append("desk/.env.prod", "GDD_LOG_FORMAT=json");
         FileTree.write(
                 depot.root().resolve("stock/src/main/resources/logback.xml"), "<configuration/>");
@@ -57,6 +65,8 @@ class OneProcessShippingTest {
                 .contains(
                         "desk calls TimeZone.setDefault in depot.desk.service.Zone",
                         "desk calls System.getenv in depot.desk.service.Zone",
+                        "desk calls System.exit in depot.desk.service.Plugin",
+                        "desk and stock both have the path a in their code",
                         "GDD_LOG_FORMAT applies to the whole process",
                         "logback.xml configures the log of the whole process");
         assertThat(depot.root().resolve("target/depot")).doesNotExist();
@@ -101,6 +111,19 @@ class OneProcessShippingTest {
 
         depot.succeeds("prod", "", "svc settings");
         assertThat(settings(depot, "desk")).isEqualTo(desk);
+    }
+
+    @Test
+    void packingJudgesTheSettingsThatTheCommandHasWritten() throws IOException {
+        var depot = original.copyTo(folder);
+        depot.append("stock/.env.prod", "GDD_MODE=micro\nGDD_MEM_BIND=0.0.0.0");
+        assertThat(depot.succeeds("prod", "stock", "svc pack --no-cache"))
+                .contains("with only .env.prod", "open-registry");
+
+        depot.succeeds("prod", "", "svc settings");
+
+        assertThat(depot.succeeds("prod", "stock", "svc pack --no-cache"))
+                .doesNotContain("with only .env.prod", "open-registry");
     }
 
     @Test

@@ -145,6 +145,16 @@ class OneProcessTest {
     }
 
     @Test
+    void theOnePortHasTheQueuesOfAllServices() throws Exception {
+        system.post("/parcels", "Idempotency-Key", "the-first-parcel-of-all");
+
+        // Only the outbox of the desk knows the backlog.
+        eventually(PATIENCE, () -> page("/go-doudou/queues").contains("backlog"));
+        assertThat(page("/go-doudou/queues")).containsOnlyOnce("parcels.sent");
+        assertThat(page("/go-doudou/dead-letters?queue=stock")).contains("deadLetters");
+    }
+
+    @Test
     void aServiceThatCannotStartEndsTheProcessAndIsNamed() throws IOException {
         assertThat(failure(Map.of("STOCK__GDD_RATE_CALLER", "often")))
                 .contains("stock cannot start", "GDD_RATE_CALLER")
@@ -163,6 +173,8 @@ class OneProcessTest {
                 .contains(
                         "GDD_DB_URL would apply to all services",
                         "STOK__GDD_DB_URL names no service");
+        assertThat(failure(Map.of("STOCK__GDD_GRACE_TIMEOUT", "1h")))
+                .contains("GDD_GRACE_TIMEOUT of stock is longer than that of gateway");
     }
 
     @Test

@@ -1,27 +1,15 @@
 package io.doudou.cli.pack;
 
-import io.doudou.cli.project.FileTree;
-import io.doudou.cli.project.Service;
-
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
-import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.MemberRefEntry;
-import java.nio.file.Files;
-import java.util.ArrayDeque;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/**
- * Finds the calls with which a service treats the JVM as its own. It reads the project's classes
- * that the main class leads to, so that a tool beside the service is no obstacle.
- */
-record ProcessWideCode(Service service) {
+/** Finds the calls with which the classes of a service treat the JVM as their own. */
+record ProcessWideCode(String service, List<ClassModel> classes) {
 
     /** For methods such as {@code java/lang/System.exit}: the rest of a sentence. */
     private static final Map<Pattern, String> HARMS =
@@ -32,6 +20,7 @@ record ProcessWideCode(Service service) {
                             "java/lang/System\\.(set|clear)\\w+"
                                 + "|javax?/(lang|util|net)/[\\w/]+\\.setDefault"
                                 + "(|UncaughtExceptionHandler|HostnameVerifier|SSLSocketFactory)"
+                                + "|java/util/logging/LogManager\\.(reset|readConfiguration)"
                                 + "|java/security/Security\\.(setProperty|insertProviderAt)"),
                     "would change all services; remove it, or set the value for all in JAVA_OPTS",
                     Pattern.compile(
@@ -39,6 +28,8 @@ record ProcessWideCode(Service service) {
                                     + "|io/doudou/option/Settings\\.(load|read|ofProperties)"
                                     + "|io/doudou/client/RemoteServices\\.from"),
                     "would miss the service's own settings; take them from app.settings()",
+                    Pattern.compile("java/lang/ClassLoader\\.getSystemResource\\w*"),
+                    "would miss the service's own resources; ask one of its classes",
                     Pattern.compile(
                             "io/doudou/app/Application\\.(with|onFreePort)"
                                     + "|org/springframework/boot/SpringApplication\\.run"),
@@ -47,30 +38,14 @@ record ProcessWideCode(Service service) {
     /** One sentence for each class and method. */
     List<String> uses() {
         var sentences = new TreeSet<String>();
-        var main = service.mainClass().replace('.', '/');
-        var seen = new HashSet<>(List.of(main));
-        var open = new ArrayDeque<>(seen);
-        while (!open.isEmpty()) {
-            for (var type : own(open.remove()).stream().toList()) {
-                for (var entry : type.constantPool()) {
-                    if (entry instanceof ClassEntry other && seen.add(other.asInternalName())) {
-                        open.add(other.asInternalName());
-                    } else if (entry instanceof MemberRefEntry member) {
-                        harms(type, member).forEach(sentences::add);
-                    }
+        for (var type : classes) {
+            for (var entry : type.constantPool()) {
+                if (entry instanceof MemberRefEntry member) {
+                    harms(type, member).forEach(sentences::add);
                 }
             }
         }
         return List.copyOf(sentences);
-    }
-
-    private Optional<ClassModel> own(String type) {
-        return service.ownClasses().stream()
-                .filter(_ -> !type.startsWith("["))
-                .map(it -> it.resolve(type + ".class"))
-                .filter(Files::isRegularFile)
-                .findFirst()
-                .map(file -> ClassFile.of().parse(FileTree.read(file)));
     }
 
     private Stream<String> harms(ClassModel type, MemberRefEntry member) {
@@ -81,7 +56,7 @@ record ProcessWideCode(Service service) {
                         it ->
                                 "%s calls %s in %s, which %s"
                                         .formatted(
-                                                SystemPacking.nameOf(service),
+                                                service,
                                                 method.substring(method.lastIndexOf('/') + 1),
                                                 type.thisClass().asInternalName().replace('/', '.'),
                                                 it.getValue()));

@@ -7,6 +7,7 @@ import io.doudou.hosted.PackedPrograms;
 import io.doudou.hosted.ProgramVariables;
 
 import java.io.IOException;
+import java.lang.classfile.ClassModel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -62,10 +63,11 @@ public final class SharingCheck {
         }
         all.addAll(prefixes());
         all.addAll(files());
-        for (var service : services) {
-            all.addAll(new ProcessWideCode(service).uses());
-            all.addAll(extensions(service));
-        }
+        var classes = new TreeMap<String, List<ClassModel>>();
+        services.forEach(it -> classes.put(SystemPacking.nameOf(it), new UsedClasses(it).read()));
+        classes.forEach((name, own) -> all.addAll(new ProcessWideCode(name, own).uses()));
+        all.addAll(RelativePaths.shared(classes));
+        services.forEach(it -> all.addAll(extensions(it)));
         return all;
     }
 
