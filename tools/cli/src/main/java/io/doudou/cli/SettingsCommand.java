@@ -4,6 +4,7 @@ import io.doudou.cli.feature.EnvText;
 import io.doudou.cli.feature.SigningKey;
 import io.doudou.cli.feature.Variable;
 import io.doudou.cli.kube.Environment;
+import io.doudou.cli.kube.MachineSettings;
 import io.doudou.cli.pack.EnvironmentFile;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
@@ -64,7 +65,7 @@ final class SettingsCommand implements Callable<Integer> {
         var services = ProjectContracts.build(context.services(), context);
         var build = new SystemBuild(context, services);
         build.system().orElseThrow().check(context.terminal());
-        var keysFile = context.folder().resolve(".env." + profile + ".keys");
+        var keysFile = context.folder().resolve(MachineSettings.keysFile(profile));
         var earlier = read(keysFile);
         var keys = new SystemKeys(earlier);
         var files = files(services, build, keys);
@@ -95,6 +96,9 @@ final class SettingsCommand implements Callable<Integer> {
     private Map<String, Map<String, String>> files(
             List<Service> services, SystemBuild build, SystemKeys keys) {
         var name = oneProcess ? OneProcessBuild.of(context, services).name() : "";
+        for (var service : services) {
+            Environment.of(service.project().home(), context.environment()).requireProfile();
+        }
         services.forEach(it -> addSigningKey(it, build));
         var settings = build.machineSettings(services, keys);
         settings.warnings().forEach(context.terminal()::warning);

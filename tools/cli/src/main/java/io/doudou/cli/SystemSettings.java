@@ -3,6 +3,7 @@ package io.doudou.cli;
 import io.doudou.cli.feature.EnvText;
 import io.doudou.cli.feature.SigningKey;
 import io.doudou.cli.feature.Variable;
+import io.doudou.cli.kube.ShippedSettings;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.Project;
@@ -52,6 +53,7 @@ final class SystemSettings {
         }
         var missing = new TreeSet<>(SettingsFiles.variables(example).keySet());
         missing.removeAll(SettingsFiles.variables(file).keySet());
+        missing.remove(ShippedSettings.ACCEPT);
         if (!missing.isEmpty()) {
             terminal.warning(
                     "%1$s lacks %2$s of %1$s.example; copy the lines, or set empty values"

@@ -179,6 +179,7 @@ class SystemTest {
     void aSettingThatOnlyTheExampleHasIsPointedOut() throws IOException {
         createSystem();
         edit(".env", "GDD_BROKER=http", "");
+        edit(".env.example", "GDD_BROKER=http", "GDD_BROKER=http\nDOUDOU_ACCEPT=open-methods");
 
         assertThat(doudou("", "svc init mail")).contains(".env lacks GDD_BROKER of .env.example");
     }

@@ -117,6 +117,11 @@ public record Environment(Path home, String name) {
                 .findFirst();
     }
 
+    /** Throws a {@link Failure} if only other profiles have a file. */
+    public void requireProfile() {
+        settings().requireProfile();
+    }
+
     /** Whether the profile has neither a secret nor its file. */
     public boolean lacksChosen(String secret) {
         var own = settings();

@@ -62,6 +62,11 @@ public final class MachineSettings {
         this.keys = keys;
     }
 
+    /** The name of the file at the root that keeps the keys of a profile. */
+    public static String keysFile(String profile) {
+        return ".env." + profile + ".keys";
+    }
+
     /**
      * Adds a program.
      *
@@ -73,7 +78,6 @@ public final class MachineSettings {
             Service built,
             DeployedSystem place,
             Predicate<String> isOfAnother) {
-        environment.settings().requireProfile();
         var settings = new FittedSettings(environment, built, Optional.of(place), isOfAnother);
         var program =
                 new Program(

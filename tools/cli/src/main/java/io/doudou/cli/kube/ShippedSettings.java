@@ -54,8 +54,17 @@ public final class ShippedSettings {
         this.values = values;
     }
 
-    /** Those of a packed folder, if the profile is all that it gets. */
+    /**
+     * Those of a packed folder: the file of {@code svc settings} if that has run for the
+     * environment, and else only the profile.
+     */
     public static ShippedSettings ofProfile(Environment environment) {
+        var keys = MachineSettings.keysFile(environment.profile());
+        if (SystemFolder.around(environment.home())
+                .filter(it -> Files.exists(it.root().resolve(keys)))
+                .isPresent()) {
+            return onMachine(environment, Map.of());
+        }
         var files = environment.settings().filesOfProfile();
         if (files.isEmpty()) {
             return UNKNOWN;
@@ -73,11 +82,14 @@ public final class ShippedSettings {
         if (environment.profile().isEmpty()) {
             return UNKNOWN;
         }
+        var isLocal = environment.settings().value("GDD_BROKER").matches("|memory");
+        return onMachine(environment, isLocal ? Map.of("GDD_BROKER", new Text("http")) : Map.of());
+    }
+
+    private static ShippedSettings onMachine(Environment environment, Map<String, Value> decided) {
         var all = new HashMap<String, Value>();
         environment.settings().values().forEach((name, value) -> all.put(name, new Text(value)));
-        if (environment.settings().value("GDD_BROKER").matches("|memory")) {
-            all.put("GDD_BROKER", new Text("http"));
-        }
+        all.putAll(decided);
         all.put(SystemOptions.GATEWAY_KEY.key(), new Unknown());
         all.putIfAbsent(PodSettings.MANAGE_PASS, new Unknown());
         all.putIfAbsent("GDD_MANAGE_PORT", new Unknown());

@@ -5,6 +5,7 @@ import io.doudou.app.LivePort;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationTargetException;
 import java.net.BindException;
 import java.net.MalformedURLException;
 import java.net.URL;
@@ -208,7 +209,11 @@ final class LiveCode implements AutoCloseable {
                     .anyMatch(BindException.class::isInstance);
         }
 
-        private void failed(Throwable failure) {
+        private void failed(Throwable thrown) {
+            var failure =
+                    thrown instanceof InvocationTargetException && thrown.getCause() != null
+                            ? thrown.getCause()
+                            : thrown;
             var reason = mainClass + " ended with " + failure;
             out.println("doudou: " + reason);
             serviceFrames(failure).forEach(line -> out.println("    at " + line));
