@@ -4,7 +4,6 @@ import io.doudou.option.Settings;
 import io.doudou.plugin.ProtocolPlugin;
 import io.doudou.protocol.Protocol;
 
-// region: plugin
 /** Adds the protocol {@code jsonrpc}. */
 public final class JsonRpcPlugin implements ProtocolPlugin {
 
@@ -18,4 +17,3 @@ public final class JsonRpcPlugin implements ProtocolPlugin {
         return JsonRpc::new;
     }
 }
-// endregion

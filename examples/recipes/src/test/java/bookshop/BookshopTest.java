@@ -190,9 +190,7 @@ class BookshopTest {
         var bank = new Bank(database);
 
         assertThatThrownBy(() -> bank.transfer("Ada", "Bob", 101)).isInstanceOf(Fault.class);
-        // region: result
         Account bob = database.transaction(() -> accounts.lock("Bob").orElseThrow());
-        // endregion
         assertThat(bob.cents()).isZero();
 
         // region: attempts

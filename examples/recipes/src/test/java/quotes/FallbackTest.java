@@ -61,9 +61,7 @@ class FallbackTest {
     }
 
     private static long hurriedPrice(ServiceClient client) {
-        // region: one
         return PriceServiceClient.of(client.withTimeout(Duration.ofMillis(100))).getCents("tea");
-        // endregion
     }
 
     @Test
