@@ -33,6 +33,14 @@ class ReadmeFiguresTest {
         assertRow(List.of("http", "spring"), "shop.%s.alone.trips", 1, "%.0f");
     }
 
+    @Test
+    void theMemoryOfTheShopIsThatOfTheBenchmark() {
+        for (var shop : List.of("one", "http", "spring")) {
+            var figure = String.format(Locale.ROOT, "%,.0f MB", recorded("shop." + shop + ".mb"));
+            assertThat(PAGES).allMatch(page -> SourceTree.read(page).contains(figure), figure);
+        }
+    }
+
     private static void assertRow(String key, int divisor, String format) {
         assertRow(COLUMNS, key, divisor, format);
     }
