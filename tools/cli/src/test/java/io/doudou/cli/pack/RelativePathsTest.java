@@ -53,10 +53,9 @@ class RelativePathsTest {
                 """
                 import java.io.*; import java.nio.file.*; import java.util.*;
                 class %s { Object open(String id) throws Exception { return %s; } }
-                """;
-        var file =
-                Files.writeString(
-                        folder.resolve(name + ".java"), source.formatted(name, expression));
+                """
+                        .formatted(name, expression);
+        var file = Files.writeString(folder.resolve(name + ".java"), source);
         assertThat(
                         ToolProvider.getSystemJavaCompiler()
                                 .run(null, null, null, "-proc:none", "" + file))
