@@ -39,6 +39,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -270,8 +271,10 @@ class OnceServerTest {
             var early = post("/payment", "{\"account\":\"slow\",\"cents\":5}", KEY, key);
             assertThat(early.statusCode()).isEqualTo(409);
             assertThat(early.headers().firstValue("Retry-After")).contains("1");
-            for (var protocol : CLIENTS.keySet()) {
-                assertThatThrownBy(() -> keyed(protocol).postPayment(slow))
+            for (var client : CLIENTS.values()) {
+                // A repeat may wait until its deadline, which must come before that of the first.
+                var brief = client.withIdempotencyKey(key).withTimeout(Duration.ofSeconds(8));
+                assertThatThrownBy(() -> PaymentsClient.of(brief).postPayment(slow))
                         .isInstanceOf(Unknown.class);
             }
         } finally {
