@@ -53,7 +53,12 @@ final class EventsPage {
     }
 
     private List<NamedQueue> all() {
-        return owners.get().stream().flatMap(it -> it.queues().stream()).toList();
+        var known = owners.get();
+        var all = new ArrayList<>(known.getFirst().queues());
+        for (var other : known.subList(1, known.size())) {
+            other.queues().forEach(it -> all.add(it.amongOthers()));
+        }
+        return all;
     }
 
     /** Adds up what the broker and the outboxes have of one queue. */

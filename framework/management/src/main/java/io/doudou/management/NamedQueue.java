@@ -63,6 +63,13 @@ record NamedQueue(
         return new NamedQueue(name, subscription, isShared, owner);
     }
 
+    /** Without a queue, only the program's name keeps a replay from another's receiver. */
+    NamedQueue amongOthers() {
+        return program != null && name.startsWith(":") && stored().isEmpty()
+                ? new NamedQueue(program.program() + name, subscription, isShared, program)
+                : this;
+    }
+
     String topic() {
         return subscription.topic();
     }

@@ -187,6 +187,7 @@ class OneProcessTest {
         try (var alone =
                 office.start(Map.of("STOCK__STOCK_HABIT", "listens", "GDD_REGISTRY", "memory"))
                         .ready()) {
+            assertThat(page(alone, "/go-doudou/queues")).contains("stock:parcels.sent");
             alone.process().signal("TERM");
             alone.process().awaitEnd();
             assertThat(alone.process().log()).contains("stopped").doesNotContain("ERROR");
@@ -205,10 +206,15 @@ class OneProcessTest {
     }
 
     private static String page(String path) throws IOException, InterruptedException {
-        var settings = SettingsFiles.variables(system.process().folder().resolve(".env"));
+        return page(system, path);
+    }
+
+    private static String page(Running running, String path)
+            throws IOException, InterruptedException {
+        var settings = SettingsFiles.variables(running.process().folder().resolve(".env"));
         var login = "admin:" + settings.get("GDD_MANAGE_PASS");
         var request =
-                PostOffice.request(system.pagesPort(), path)
+                PostOffice.request(running.pagesPort(), path)
                         .header(
                                 "Authorization",
                                 "Basic "
