@@ -116,7 +116,7 @@ without_optional_programs() {
 }
 
 # What every change must pass. The first step compiles with the linters, and all lanes use those classes.
-# The arguments are those of dev/test for the systems lane.
+# With the argument --turn, the most expensive classes take turns.
 lanes_of_ci() {
     load_record
     JAVA_HOME=$(dev/jdk)
@@ -127,12 +127,12 @@ lanes_of_ci() {
     [ ! -s "$folder/failed" ] || return 0
     beside step 'dev/tools' dev/tools
     test_lane 'dev/test' without_optional_programs dev/test
-    test_lane 'dev/test thorough' without_optional_programs dev/test --built thorough
+    test_lane "dev/test ${1:+$1 }thorough" without_optional_programs dev/test --built ${1+"$1"} thorough
     await_lanes
 
     # The tests of real servers wait much of their time, and begin further JVMs only while processors are idle.
     beside other_checks
-    test_lane "dev/test $*" dev/test --built "$@"
+    test_lane "dev/test ${1:+$1 }systems" dev/test --built ${1+"$1"} systems
     await_lanes
 }
 

@@ -14,34 +14,46 @@ import java.util.stream.IntStream;
  */
 record Turns(int number, RecordedTimes times) {
 
-    /** As in {@code dev/test} and {@code .ci/run}. */
-    private static final int COUNT = 12;
+    /**
+     * The last two turns test the zip and run the soak: see {@code dev/test} and {@code .ci/run}.
+     */
+    private static final Cycle OF_SYSTEMS = new Cycle(12, 10, 10);
 
-    /** The last turns have none of these classes: they test the zip, and run the soak. */
-    private static final int WITH_CLASSES = 10;
-
-    private static final double PROCESSOR_SECONDS_MIN = 10;
+    private static final Cycle OF_THOROUGH = new Cycle(3, 3, 15);
 
     /** The only test of the way in which most users work. */
     private static final String ALWAYS = "io.doudou.installed.LanguageServerTest";
 
+    /** The formatter, the word lists, and the names of earlier releases concern every change. */
+    private static final String TEXT_RULES = "io.doudou.text.";
+
     /** The cheapest test of the shop's scenario, which also runs in the turns of other classes. */
     static final String ALWAYS_PART = "io.doudou.installed.ShopScenarioTest#inATestSystem";
+
+    /**
+     * The turns of a lane.
+     *
+     * @param withClasses how many of the turns, from the first on, have expensive classes
+     * @param processorSecondsMin what makes a class expensive
+     */
+    private record Cycle(int turns, int withClasses, double processorSecondsMin) {}
 
     private record Expensive(Job job, String name, double seconds) {}
 
     /**
      * Returns the jobs without the classes of other turns.
      *
+     * @param jobs of one lane, and at least one
      * @param leftOut gets the name of each of these
      */
     List<Job> select(List<Job> jobs, Consumer<String> leftOut) {
         var others = new ArrayList<Expensive>();
-        var turns = new double[WITH_CLASSES];
-        for (var each : expensive(jobs)) {
+        var cycle = jobs.getFirst().lane() == Lane.THOROUGH ? OF_THOROUGH : OF_SYSTEMS;
+        var turns = new double[cycle.withClasses()];
+        for (var each : expensive(jobs, cycle)) {
             int turn = cheapest(turns);
             turns[turn] += each.seconds();
-            if (turn != number % COUNT) {
+            if (turn != number % cycle.turns()) {
                 others.add(each);
                 leftOut.accept(
                         each.name() + (hasPart(each.name()) ? ", except " + ALWAYS_PART : ""));
@@ -60,7 +72,7 @@ record Turns(int number, RecordedTimes times) {
                 .orElseThrow();
     }
 
-    private List<Expensive> expensive(List<Job> jobs) {
+    private List<Expensive> expensive(List<Job> jobs, Cycle cycle) {
         return jobs.stream()
                 .flatMap(
                         job ->
@@ -73,9 +85,10 @@ record Turns(int number, RecordedTimes times) {
                                                                 times.processorSeconds(job, name))))
                 .filter(
                         it ->
-                                it.seconds() >= PROCESSOR_SECONDS_MIN
+                                it.seconds() >= cycle.processorSecondsMin()
                                         && !it.name().endsWith("ContractTest")
-                                        && !it.name().equals(ALWAYS))
+                                        && !it.name().equals(ALWAYS)
+                                        && !it.name().startsWith(TEXT_RULES))
                 .sorted(Comparator.comparingDouble(Expensive::seconds).reversed())
                 .toList();
     }

@@ -219,6 +219,30 @@ class LaneRunTest {
     }
 
     @Test
+    void threeTurnsRunEachExpensiveClassOfTheThoroughLaneOnce() throws Exception {
+        var expensive = List.of("A", "B", "C", "D");
+        var always = List.of("Cheap", "io.doudou.text.WordsTest");
+        var all = Stream.concat(expensive.stream(), always.stream()).toList();
+        var times =
+                all.stream()
+                        .map(
+                                it ->
+                                        "thorough\ta\t%s\t90\t%d\t1\n"
+                                                .formatted(it, it.equals("Cheap") ? 14 : 15))
+                        .collect(Collectors.joining());
+        var recorded = new RecordedTimes(write("times.tsv", times));
+        var jobs = List.of(new Job(new BuiltModule(root, "a"), Lane.THOROUGH, 0, all));
+
+        var turns =
+                IntStream.of(10, 11, 12)
+                        .mapToObj(it -> new Turns(it, recorded).select(jobs, _ -> {}).getFirst())
+                        .toList();
+
+        assertThat(turns).allMatch(it -> it.classes().containsAll(always));
+        assertThat(turns).flatMap(Job::classes).containsOnlyOnceElementsOf(expensive);
+    }
+
+    @Test
     void aVeryExpensiveClassHasATurnOfItsOwn() throws Exception {
         var names = IntStream.range(0, 30).mapToObj(it -> "Class" + it).toList();
         var times =
