@@ -127,7 +127,7 @@
     <mysql-driver.version>26.10.0</mysql-driver.version>
     <mysql-server.version>8.0.12-5</mysql-server.version>
     <postgresql-driver.version>42.7.15</postgresql-driver.version>
-    <netty.version>4.2.18.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <jakarta.validation.version>3.1.1</jakarta.validation.version>
     <javapoet.version>0.23.0</javapoet.version>
     <!-- The line of Spring Boot: logback-classic 1.6 fails beside its logback-core 1.5. -->
@@ -163,7 +163,7 @@
     <doudou.test.jvm>-XX:TieredStopAtLevel=1 -XX:+UseSerialGC --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</doudou.test.jvm>
     <!-- A module adds its own JVM arguments for tests here. -->
     <argLine />
-    <zookeeper.version>3.9.6</zookeeper.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
   </properties>
 
   <dependencyManagement>

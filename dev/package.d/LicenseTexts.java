@@ -113,7 +113,7 @@ final class LicenseTexts {
     /** The different comments with a copyright line in scripts, and at the top of source files. */
     private String noticesInCode(Artifact library, Path jar) throws IOException {
         var code = new ArrayList<>(read(jar, Pattern.compile(".*\\.min\\.js")).values());
-        var sourcesJar = sources.resolve(library.label() + "-sources.jar");
+        var sourcesJar = sourcesOf(library);
         if (Files.exists(sourcesJar)) {
             for (var source : read(sourcesJar, Pattern.compile(".*\\.java")).values()) {
                 code.add(PACKAGE.split(source, 2)[0]);
@@ -126,6 +126,19 @@ final class LicenseTexts {
                 .filter(comment -> comment.contains("Copyright"))
                 .forEach(comment -> notices.add(comment.strip() + "\n"));
         return String.join("\n", notices);
+    }
+
+    /** Those of Netty have a version of their own: see {@code contents/pom.xml}. */
+    private Path sourcesOf(Artifact library) {
+        if (!library.group().equals("io.netty")) {
+            return sources.resolve(library.label() + "-sources.jar");
+        }
+        var jar = sources.resolve(library.name() + "-sources.jar");
+        if (!Files.exists(jar)) {
+            throw new Refused(
+                    library.name() + " is not in netty-notices of dev/package.d/contents/pom.xml");
+        }
+        return jar;
     }
 
     /** Drops the folders of files. Texts whose names are then equal are joined. */

@@ -39,7 +39,7 @@
             </goals>
             <configuration>
               <!-- Their jars lack a license with its copyright line, or the notices of code by others. Their source files have them. -->
-              <includeGroupIds>com.google.auth,com.google.code.findbugs,io.methvin,io.netty,org.ow2.asm</includeGroupIds>
+              <includeGroupIds>com.google.auth,com.google.code.findbugs,io.methvin,org.ow2.asm</includeGroupIds>
               <includeScope>runtime</includeScope>
               <classifier>sources</classifier>
               <failOnMissingClassifierArtifact>true</failOnMissingClassifierArtifact>
