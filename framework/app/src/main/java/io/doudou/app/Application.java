@@ -9,6 +9,7 @@ import io.doudou.broker.Listeners;
 import io.doudou.broker.Receiver;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.broker.Terms;
+import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
 import io.doudou.health.Check;
 import io.doudou.health.Resource;
@@ -612,7 +613,7 @@ public final class Application implements AutoCloseable, ServiceClients {
                 name,
                 part ->
                         (request, limit, shape) -> {
-                            var caller = Caller.current();
+                            var caller = CallScope.current().caller();
                             var target = clientOf(part.isEmpty() ? name : name + "-" + part);
                             return caller.isKnown() && caller.authorization().isEmpty()
                                     ? caller.withAuthorization(NeighbourClient.TEST_TOKEN)

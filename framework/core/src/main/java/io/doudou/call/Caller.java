@@ -81,9 +81,19 @@ public final class Caller {
     /**
      * The caller of the current call; {@link #UNKNOWN} if it is anonymous, {@link #PROGRAM} in a
      * job or an event receiver. Never null.
+     *
+     * <p>A thread that was started without {@link Parallel} has no caller, and gets a warning. Code
+     * that may run on any thread, such as that of a log, asks {@link CallScope#caller}.
+     *
+     * @throws IllegalStateException in such a task on the common pool, as of a parallel stream,
+     *     with the defaults 0.6.0 or later
      */
     public static Caller current() {
-        return CallScope.current().caller();
+        var scope = CallScope.current();
+        if (scope.requestId().isEmpty() && !scope.hasCaller()) {
+            MissingCaller.OF_PROCESS.report();
+        }
+        return scope.caller();
     }
 
     /** Returns a copy with exactly these roles. */

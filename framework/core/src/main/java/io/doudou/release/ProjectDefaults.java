@@ -3,6 +3,8 @@ package io.doudou.release;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 
+import org.jspecify.annotations.Nullable;
+
 import java.nio.file.Path;
 import java.util.Objects;
 
@@ -29,7 +31,15 @@ public final class ProjectDefaults {
     public static ReleaseNumber of(Settings settings) {
         var text = settings.has(SETTING) ? settings.get(SETTING) : ofProcess();
         var chosen = ReleaseNumber.of(text.strip());
-        return chosen.isPresent() ? chosen.get() : compiled();
+        return chosen.isPresent()
+                ? chosen.get()
+                : compiled(Thread.currentThread().getContextClassLoader());
+    }
+
+    /** The defaults of the program that has this class, on a thread that knows no program. */
+    public static ReleaseNumber ofProgramWith(Class<?> type) {
+        return ReleaseNumber.of(ofProcess().strip())
+                .orElseGet(() -> compiled(type.getClassLoader()));
     }
 
     /**
@@ -58,11 +68,8 @@ public final class ProjectDefaults {
         return System.getProperty("sun.java.command", "");
     }
 
-    private static ReleaseNumber compiled() {
-        var loader =
-                Objects.requireNonNullElse(
-                        Thread.currentThread().getContextClassLoader(),
-                        ProjectDefaults.class.getClassLoader());
+    private static ReleaseNumber compiled(@Nullable ClassLoader ofProgram) {
+        var loader = Objects.requireNonNullElse(ofProgram, ProjectDefaults.class.getClassLoader());
         var found = new CompiledDefaults(loader, command()).find();
         if (found.isUnnamed()) {
             UnnamedDefaults.warnOnce();

@@ -256,7 +256,8 @@ public enum StricterRule {
     TRANSACTIONS_ACROSS_THREADS(
             "0.6.0",
             "at run time: a write of another thread that has the call scope of an open transaction;"
-                    + " Uninterruptible joins the transaction"),
+                + " Uninterruptible joins the transaction; Caller.current() in a parallel stream or"
+                + " a future without an executor"),
     CLOSED_TENANTS(
             "0.6.0",
             "with tenants: a table without @TenantId or @Shared, a natural key without the tenant,"
@@ -264,9 +265,10 @@ public enum StricterRule {
                 + " tenant; unique and foreign keys include the tenant"),
     RULES_IN_STATEMENTS(
             "0.6.0",
-            "at run time: an update or delete without a filter, a bound value against a constraint,"
-                + " also inside JSON, a calculation with a converted number, and a write through a"
-                + " DSLContext of your own; a jOOQ write sets the version and the audit columns"),
+            "a statement of jOOQ that never runs; at run time: an update or delete without a"
+                + " filter, a bound value against a constraint, also inside JSON, a calculation"
+                + " with a converted number, and a write through a DSLContext of your own; a jOOQ"
+                + " write sets the version and the audit columns"),
     RENDERED_DEPLOYMENT(
             "0.6.0",
             "svc push writes the Kubernetes files of each environment into the folder deploy, from"

@@ -5,6 +5,8 @@ import org.jspecify.annotations.Nullable;
 import java.lang.ScopedValue.CallableOp;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.function.Function;
 
 /**
@@ -58,6 +60,15 @@ public final class Work {
     public static boolean isInTransaction() {
         return Arrays.stream(current().parts).anyMatch(Work::isOpenTransaction)
                 || Arrays.stream(ENTERED.get().parts).anyMatch(Work::isOpenTransaction);
+    }
+
+    /**
+     * Whether the current thread is one that runs parallel streams, and the tasks of futures
+     * without an executor. They work for other threads, but get nothing of their context.
+     */
+    public static boolean isOnCommonPool() {
+        return Thread.currentThread() instanceof ForkJoinWorkerThread worker
+                && worker.getPool().equals(ForkJoinPool.commonPool());
     }
 
     /** Tells the transactions of the current thread that it publishes an event. */

@@ -1,8 +1,10 @@
 package io.doudou.data;
 
+import io.doudou.call.CallScope;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
 import io.doudou.work.Cancellation;
+import io.doudou.work.Work;
 
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +15,12 @@ import java.util.Random;
 
 /** Decides whether work begins a transaction or joins that of its thread. Thread-safe. */
 final class Transactions {
+
+    /** No refusal, because nothing tells such a task from one that was started outside of any. */
+    private static final String LOST_CONTEXT =
+            "this write runs in a parallel stream, or in a future without an executor, so it has no"
+                    + " caller, and stays if the transaction that started it is rolled back: write"
+                    + " on the handler's thread, or give the task to Parallel.executor()";
 
     private final Connections connections;
     private final Libraries libraries;
@@ -104,16 +112,26 @@ final class Transactions {
                         return _ -> {};
                     });
         }
-        return SoleTransaction.isOutside(this)
-                ? connections.connect(this::warnOfWrite)
-                : connections.connect();
+        if (SoleTransaction.isOutside(this)) {
+            return warningOfWrites(SoleTransaction.OTHER_DATABASE);
+        }
+        return hasLostContext() ? warningOfWrites(LOST_CONTEXT) : connections.connect();
     }
 
-    private StatementListener.Run warnOfWrite(StatementListener.Execution execution) {
-        if (ReadOnlyCheck.writes(execution.sql(), connections.dialect())) {
-            connections.callSiteWarnings().warn(SoleTransaction.OTHER_DATABASE);
-        }
-        return _ -> {};
+    private static boolean hasLostContext() {
+        return Work.isOnCommonPool()
+                && CallScope.current().requestId().isEmpty()
+                && !CallScope.current().hasCaller();
+    }
+
+    private Connection warningOfWrites(String warning) {
+        return connections.connect(
+                execution -> {
+                    if (ReadOnlyCheck.writes(execution.sql(), connections.dialect())) {
+                        connections.callSiteWarnings().warn(warning);
+                    }
+                    return _ -> {};
+                });
     }
 
     private boolean isInHiddenTransaction() {

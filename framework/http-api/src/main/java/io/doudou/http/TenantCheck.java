@@ -1,6 +1,7 @@
 package io.doudou.http;
 
 import io.doudou.api.Internal;
+import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
 import io.doudou.call.Tenant;
 import io.doudou.fault.Fault;
@@ -53,13 +54,13 @@ public final class TenantCheck {
         var granted = GRANTED.get();
         if (granted == null) {
             return granting(
-                    _ -> Caller.current().equals(Caller.PROGRAM),
+                    _ -> CallScope.current().caller().equals(Caller.PROGRAM),
                     it -> checked(handler, it),
                     request);
         }
         var chosen = Tenant.find();
         if (chosen.isPresent()
-                && !chosen.equals(Caller.current().tenant())
+                && !chosen.equals(CallScope.current().caller().tenant())
                 && !granted.test(chosen.get())) {
             throw denied();
         }

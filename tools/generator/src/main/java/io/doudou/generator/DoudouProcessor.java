@@ -164,7 +164,7 @@ public final class DoudouProcessor extends AbstractProcessor {
         if (round.processingOver() && !round.errorRaised() && progress.isComplete()) {
             reportBreaks(generator.reporter());
             reportOpenTables(generator);
-            auditLocalClasses(generator);
+            auditBodies(generator);
         }
     }
 
@@ -270,9 +270,12 @@ public final class DoudouProcessor extends AbstractProcessor {
         }
     }
 
-    private void auditLocalClasses(TypeGenerator generator) {
+    private void auditBodies(TypeGenerator generator) {
         try {
             LocalClasses.watch(processingEnv, type -> audit(List.of(type), generator));
+            DroppedStatements.watch(
+                    processingEnv,
+                    StricterRule.RULES_IN_STATEMENTS.binds(generator.options().defaults()));
         } catch (IllegalArgumentException | LinkageError otherCompiler) {
             // Only javac shows a processor the bodies of methods.
         }

@@ -2,7 +2,7 @@ package io.doudou.call.once;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.doudou.call.Caller;
+import io.doudou.call.CallScope;
 import io.doudou.work.Work;
 
 import java.nio.ByteBuffer;
@@ -106,7 +106,9 @@ public final class OnceScope {
         var series =
                 List.of(
                         route,
-                        Caller.current().isKnown() ? Caller.current().name() : "",
+                        CallScope.current().caller().isKnown()
+                                ? CallScope.current().caller().name()
+                                : "",
                         tenant.get());
         IntFunction<String> keys =
                 slot -> derive("call " + slot + " " + String.join("\n", series)).toString();

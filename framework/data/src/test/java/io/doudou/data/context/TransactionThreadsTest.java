@@ -38,6 +38,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** What other threads may do beside a transaction. */
@@ -62,6 +63,21 @@ class TransactionThreadsTest {
     private void writeAndFail(Way way) {
         way.run(this::write);
         throw new IllegalStateException("the work fails");
+    }
+
+    @Test
+    void aWriteOnTheCommonPoolWithoutAContextIsReported() {
+        open("0.6.0");
+        var pool = ForkJoinPool.commonPool();
+
+        try (var log = new LogLines(Database.class)) {
+            Bounded.joined(runAsync(() -> postings.get(1L), pool));
+            Caller.PROGRAM.run(() -> Way.OWN_POOL.run(this::write));
+            assertThat(log.with("parallel stream")).isEmpty();
+
+            Bounded.joined(runAsync(() -> database.transaction(() -> postings.delete(1L)), pool));
+            assertThat(log.with("give the task to Parallel.executor()")).hasSize(1);
+        }
     }
 
     @ParameterizedTest

@@ -62,7 +62,7 @@ final class CertificateLogin {
             return request -> send.apply(lent(request));
         }
         // That an anonymous visitor is refused needs no explanation.
-        return Caller.current().isKnown()
+        return CallScope.current().caller().isKnown()
                 ? request -> explain(service, send.apply(withheld(request)))
                 : request -> send.apply(withheld(request));
     }

@@ -50,7 +50,8 @@ public record Scope(Ticker ticker, Deadline deadline, RequestIds ids, Set<String
 
     private static CallScope inherited(CallScope scope) {
         var outer = Attribution.of(CallScope.current());
-        return outer.withTenant(outer.sentTenant().orElse(null)).in(scope.with(Caller.current()));
+        return outer.withTenant(outer.sentTenant().orElse(null))
+                .in(scope.with(CallScope.current().caller()));
     }
 
     /** Returns a copy with another time limit. */
