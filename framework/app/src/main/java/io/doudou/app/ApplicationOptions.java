@@ -1,7 +1,7 @@
 package io.doudou.app;
 
 import io.doudou.api.Api;
-import io.doudou.call.Attribution;
+import io.doudou.call.tenant.TenantSettings;
 import io.doudou.http.client.Discovery;
 import io.doudou.option.Option;
 import io.doudou.registry.canary.Canary;
@@ -135,16 +135,11 @@ public final class ApplicationOptions {
                     .live();
 
     /**
-     * The tenant of the events and tasks that have none, such as those from before the program had
-     * tenants. Remove it when these and their dead letters are handled. Empty: they run without
-     * one.
+     * The tenant of the events and tasks from before the program had tenants, and of the ids that
+     * its inbox has stored then. Remove it when these are handled and have expired. Empty: they run
+     * without one.
      */
-    public static final Option<String> EVENTS_TENANT =
-            Option.text("GDD_EVENTS_TENANT", "")
-                    .notSecret()
-                    .where(
-                            text -> text.isEmpty() || Attribution.tenantIn(text).isPresent(),
-                            "the id of a tenant");
+    public static final Option<String> EVENTS_TENANT = TenantSettings.OF_EARLIER_EVENTS;
 
     /** All of these options, for the configuration page and unknown-name warnings. */
     public static final List<Option<?>> ALL =

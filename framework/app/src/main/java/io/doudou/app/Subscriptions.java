@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -199,16 +200,28 @@ final class Subscriptions implements Feature {
                 .formatted(subscribed.subscription().topic());
     }
 
-    /** An event of {@link Tenant#ALL} has the header too, and belongs to no single tenant. */
+    /**
+     * An event of {@link Tenant#ALL}, or of an outbox beside tenants, has the header in any case.
+     */
     private Receiver withTenant(Receiver receiver) {
         var fallback = Attribution.tenantIn(settings.get(ApplicationOptions.EVENTS_TENANT));
         if (fallback.isEmpty()) {
             return receiver;
         }
+        var isWarned = new AtomicBoolean();
         return delivery -> {
             if (delivery.message().header(Attribution.TENANT_HEADER).isPresent()) {
                 receiver.receive(delivery);
             } else {
+                if (!isWarned.getAndSet(true)) {
+                    LOG.log(
+                            Level.WARNING,
+                            "an event of {0} has no tenant, and runs for {1} because of"
+                                    + " GDD_EVENTS_TENANT; if it is a new one, give its publisher a"
+                                    + " tenant",
+                            delivery.topic(),
+                            fallback.get().id());
+                }
                 fallback.get()
                         .call(
                                 () -> {

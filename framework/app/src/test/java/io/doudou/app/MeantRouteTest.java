@@ -87,6 +87,55 @@ class MeantRouteTest {
         assertThat(ran).containsExactly("/{tenant}/users/{name}");
     }
 
+    @ParameterizedTest
+    @CsvSource({"'', is empty", "count, leads to the route /users/count"})
+    void aValueThatLeadsToAnotherRouteIsRefused(String value, String reason) {
+        var client = client(node("/users", "/users/count", "/users/{name}"));
+
+        assertThatThrownBy(() -> client.none(user(value)))
+                .isInstanceOfSatisfying(Fault.class, it -> assertThat(it.status()).isEqualTo(400))
+                .hasMessageContaining(reason);
+        client.none(user("ann"));
+
+        assertThat(ran).containsExactly("/users/{name}");
+    }
+
+    @Test
+    void aLastSlashIsRefusedOnlyWhereAVariableIsMissing() {
+        var client = client(node("/users", "/users/{name}", "/orders"));
+
+        assertThatThrownBy(() -> client.none(Call.of("Plain", "POST", "/users/")))
+                .hasMessageContaining("last path variable of POST /users/{name} is empty");
+        client.none(Call.of("Plain", "POST", "/orders/"));
+
+        assertThat(ran).containsExactly("/orders");
+    }
+
+    @Test
+    void earlierDefaultsWarnOfAValueThatMayMeanTheOtherRoute() {
+        var client =
+                client(
+                        node(
+                                Map.of("GDD_DEFAULTS", "0.5.0"),
+                                "/users",
+                                "/users/me",
+                                "/users/{name}"));
+        try (var log = new LogLines("io.doudou.http.dispatch")) {
+            client.none(user("me"));
+            client.none(Call.of("Plain", "POST", "/users/"));
+            assertThatThrownBy(() -> client.none(user(""))).hasMessageContaining("is empty");
+
+            assertThat(ran).containsExactly("/users/me", "/users");
+            assertThat(log.with("a 400 from doudou.defaults 0.6.0 on")).hasSize(2);
+        }
+    }
+
+    private static Call user(String name) {
+        return Call.of("User", "POST", "/users/{name}")
+                .declared()
+                .path("name", Scalar.STRING, name);
+    }
+
     @Test
     void aHandWrittenCallMayHaveValuesInItsPath() {
         client(node("/users/{name}")).none(Call.of("User", "POST", "/users/ann"));
@@ -142,6 +191,10 @@ class MeantRouteTest {
     }
 
     private String node(String... paths) {
+        return node(Map.of(), paths);
+    }
+
+    private String node(Map<String, String> settings, String... paths) {
         var routes = Routes.of("usersvc", MeantRouteTest.class);
         for (var path : paths) {
             Handler handler =
@@ -151,7 +204,7 @@ class MeantRouteTest {
                     };
             routes = routes.route(Route.of(path, "POST", path, handler).consuming(MediaType.WHOLE));
         }
-        applications.add(Local.application(Map.of()).serve(routes));
+        applications.add(Local.application(settings).serve(routes));
         return applications.getLast().start().address().toString();
     }
 }

@@ -49,7 +49,7 @@ final class OnceGuard implements Handler.Guard {
                             "another member is still handling this event of " + handler.title());
             case OnceStore.OtherArguments _ ->
                     throw new IllegalStateException(
-                            "two events of %s have one id, and only one has a tenant: publish this one with the tenant, or with another id"
+                            "two events of %s have one id, and only one has a tenant: publish this one with the tenant, or with another id; if the other is from before tenants, name its tenant in GDD_EVENTS_TENANT, and replay this one"
                                     .formatted(handler.title()));
         }
     }

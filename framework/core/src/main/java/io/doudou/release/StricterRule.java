@@ -242,13 +242,18 @@ public enum StricterRule {
             "0.6.0",
             "at run time: gRPC reflection needs the authentication of the methods; a packed folder"
                     + " accepts only the protocols of .env.example, unless a setting names others"),
+    MEANT_ROUTES(
+            "0.6.0",
+            "at run time: a path variable whose value leads to another route, such as an empty last"
+                    + " one"),
     REPLICATED_EVENTS(
             "0.6.0",
             "no error, but a wait: an outbox keeps an event until a replica of Redis has it"),
     CONSISTENT_EVENTS(
             "0.6.0",
-            "one @Key in two topics of an interface; at run time: an event that is published during"
-                    + " a transaction, but not through its outbox"),
+            "one @Key in two topics of an interface, and one receiver of two topics whose events"
+                + " have one id; at run time: an event that is published during a transaction, but"
+                + " not through its outbox"),
     HANDLERS_RUN_TO_END(
             "0.6.0",
             "no error, but longer work: a caller that leaves no longer interrupts a method that may"

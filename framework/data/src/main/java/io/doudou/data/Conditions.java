@@ -70,6 +70,19 @@ public final class Conditions {
         };
     }
 
+    /** Whether it searches a list for an empty one, which found few rows before 0.6.0, not all. */
+    static boolean searchesEmptyList(@Nullable Condition where) {
+        return switch (where) {
+            case QOM.And both -> searchesEmptyList(both.$arg1()) || searchesEmptyList(both.$arg2());
+            case QOM.Or any -> searchesEmptyList(any.$arg1()) || searchesEmptyList(any.$arg2());
+            case QOM.Contains<?> search ->
+                    search.$arg2() instanceof Param<?> given
+                            && given.getValue() instanceof Collection<?> all
+                            && all.isEmpty();
+            case null, default -> false;
+        };
+    }
+
     /** Code that collects optional filters often begins with {@code 1 = 1}. */
     private static boolean isPlainTruth(Condition where) {
         return where.getClass().getSimpleName().equals("SQLCondition")

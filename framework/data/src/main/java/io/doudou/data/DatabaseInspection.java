@@ -35,9 +35,7 @@ record DatabaseInspection(Statements statements, TablesOfDaos tables, Supplier<D
             for (var table : statements.tablesWithTenants().values()) {
                 var tenant = Objects.requireNonNull(table.get().tenant());
                 columns.add(tenant.column().name().toLowerCase(Locale.ROOT));
-                statements
-                        .direct(new StoredTenantKeys(table.get(), statements.dialect())::warnings)
-                        .forEach(statements.warnings()::warn);
+                checkKeys(table.get());
             }
             if (!columns.isEmpty()) {
                 connections.tenants().requireTenantInTriggers(columns, statements::direct);
@@ -48,6 +46,14 @@ record DatabaseInspection(Statements statements, TablesOfDaos tables, Supplier<D
                     Level.WARNING,
                     "the tables with tenants are not checked: {0}",
                     failure.getMessage());
+        }
+    }
+
+    private void checkKeys(RecordTable<?> table) {
+        var keys = new StoredTenantKeys(table, statements.dialect());
+        statements.direct(keys::warnings).forEach(statements.warnings()::warn);
+        for (var index : statements.direct(keys::openIndexes)) {
+            statements.connections().tenants().addOpenIndex(table.getName(), index);
         }
     }
 

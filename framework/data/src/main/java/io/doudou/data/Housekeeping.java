@@ -200,6 +200,16 @@ public final class Housekeeping {
         return database.settings();
     }
 
+    /** Whether a table of this database is known to have tenants. */
+    public static boolean hasTenants(Database database) {
+        return !database.connections().tenants().isEmpty();
+    }
+
+    /** Refuses an event that would reach no tenant, although its work is for all of them. */
+    public static void checkTenantOfEvent(Database database) {
+        database.connections().tenants().checkEvent();
+    }
+
     /** Notes that these tables have tenants, and that their policies may have changed. */
     public static void noteTenants(Database database, List<String> tables) {
         tables.forEach(database.connections().tenants()::add);

@@ -2,6 +2,9 @@ package io.doudou.data;
 
 import org.jooq.Configuration;
 import org.jooq.ConnectionCallable;
+import org.jooq.DeleteUsingStep;
+import org.jooq.Table;
+import org.jooq.UpdateSetFirstStep;
 import org.jooq.impl.DefaultDSLContext;
 
 import java.io.Serial;
@@ -16,6 +19,21 @@ final class JooqContext extends DefaultDSLContext {
 
     JooqContext(Configuration configuration) {
         super(configuration);
+    }
+
+    @Override
+    public <R extends org.jooq.Record> UpdateSetFirstStep<R> update(Table<R> table) {
+        return BuiltForTenant.context(this, table)
+                .map(it -> it.update(table))
+                .orElseGet(() -> super.update(table));
+    }
+
+    /** {@code delete} calls this too. */
+    @Override
+    public <R extends org.jooq.Record> DeleteUsingStep<R> deleteFrom(Table<R> table) {
+        return BuiltForTenant.context(this, table)
+                .map(it -> it.deleteFrom(table))
+                .orElseGet(() -> super.deleteFrom(table));
     }
 
     @Override

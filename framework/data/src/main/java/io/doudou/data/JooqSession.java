@@ -42,7 +42,9 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
                         .onEnd(JooqSession::requireNotLeftOpen));
         configuration.set(new OwnConversions(configuration.converterProvider()));
         checks.forEach(configuration::setAppending);
-        configuration.setAppending(LazyQueries.check());
+        var tenants = transactions.connections().tenants();
+        configuration.setAppending(LazyQueries.check(tenants));
+        configuration.setAppending(BuiltForTenant.check(tenants));
         configuration.setAppending(TenantQueries.keptStatements());
 
         configuration.set(new JooqExecutors(transactions, configuration.executorProvider()));

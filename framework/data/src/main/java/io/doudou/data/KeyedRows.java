@@ -98,13 +98,13 @@ record KeyedRows<R, K>(
         return run(
                 locks ? query.forUpdate() : query,
                 (statement, cells) -> {
-                    writeKey(key, tenant, cells.forLookup());
+                    writeKey(key, tenant, cells);
                     return first(statement);
                 });
     }
 
     private void writeKey(K key, @Nullable Object tenant, BoundCells cells) throws SQLException {
-        dao.writeKey(key, cells);
+        dao.writeKey(key, OwnTenantCells.ofKey(sql, cells));
         if (tenant != null) {
             Objects.requireNonNull(sql.tenant()).bind(tenant, cells);
         }
@@ -119,7 +119,7 @@ record KeyedRows<R, K>(
         return run(
                 tenant == null ? sql.delete() : sql.deleteOfTenant(),
                 (statement, cells) -> {
-                    writeKey(key, tenant, cells.forLookup());
+                    writeKey(key, tenant, cells);
                     return statement.executeUpdate() > 0;
                 });
     }

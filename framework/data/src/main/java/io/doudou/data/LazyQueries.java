@@ -5,13 +5,15 @@ import io.doudou.call.Tenant;
 import org.jooq.ExecuteListener;
 import org.jooq.conf.FetchIntermediateResult;
 import org.jooq.conf.Settings;
+import org.jspecify.annotations.Nullable;
 
 import java.io.Serial;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
 /**
- * Refuses a {@code fetchStream()} that is read for another tenant than it was created for.
+ * Refuses a {@code fetchStream()} of rows with tenants that is read for another tenant than it was
+ * created for.
  *
  * <p>jOOQ runs that query only when the stream is read. All that it does at the creation is to ask
  * its settings, so these note the tenant.
@@ -47,16 +49,17 @@ final class LazyQueries extends Settings {
         return super.getFetchIntermediateResult();
     }
 
-    static ExecuteListener check() {
-        return ExecuteListener.onRenderStart(_ -> Tenant.find().ifPresent(LazyQueries::check));
+    static ExecuteListener check(TenantTables tables) {
+        return ExecuteListener.onRenderEnd(
+                context -> Tenant.find().ifPresent(it -> check(it, context.sql(), tables)));
     }
 
-    private static void check(Tenant reader) {
+    private static void check(Tenant reader, @Nullable String sql, TenantTables tables) {
         var unread = UNREAD.get();
         if (unread.isEmpty() || !isCalledBy("lambda$fetchStream")) {
             return;
         }
-        if (!unread.containsKey(reader)) {
+        if (!unread.containsKey(reader) && sql != null && tables.hasTenants(sql)) {
             throw new StatementRefused(OTHER_TENANT, null);
         }
         unread.computeIfPresent(reader, (_, count) -> count == 1 ? null : count - 1);

@@ -170,7 +170,9 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
 
     private void compare(Field<?> one, Field<?> other) {
         if (isNumber(one) && isNumber(other) && !haveOneForm(one, other) && !isNull(other)) {
-            report(StoredAmounts.differInUnit(one, other), CALCULATION);
+            // An amount may be multiplied or divided by any number.
+            boolean isFactor = one instanceof QOM.Mul || one instanceof QOM.Div;
+            report(!isFactor && StoredAmounts.differInUnit(one, other), CALCULATION);
         }
     }
 
@@ -263,18 +265,13 @@ record RecodedColumns(Consumer<String> report) implements VisitListener {
                 && (recoded.plainType() == String.class
                         ? field.getType() == String.class
                         : Number.class.isAssignableFrom(field.getType()))) {
-            report(
-                    WrappedBinding.isRescaled(field),
+            report.accept(
                     "in a multiset, jOOQ would skip the converter of the column %s: collect a join with Groups.by, or use a @ValueType"
                             .formatted(field.getName()));
         }
     }
 
     private void checkNumber(Field<?> field, VisitContext visit) {
-        if ((field instanceof QOM.Sum || field instanceof QOM.Avg)
-                && StoredAmounts.isBareTotal(visit.queryParts())) {
-            report(true, CALCULATION);
-        }
         var recoded = WrappedBinding.ofRecoded(field);
         if (recoded != null) {
             visit.context().data(RecodedColumns.class, true);

@@ -64,7 +64,9 @@ final class RowInserts<R, K> {
         try {
             return Optional.of(table.statements().atomically(() -> insert(row)));
         } catch (ConstraintViolated violated) {
-            if (violated.rule() != ConstraintViolated.Rule.UNIQUE || isOfAnotherTenant(row)) {
+            if (violated.rule() != ConstraintViolated.Rule.UNIQUE
+                    || table.statements().connections().tenants().isOpenIndex(violated.constraint())
+                    || isOfAnotherTenant(row)) {
                 throw violated;
             }
             return Optional.empty();
@@ -78,6 +80,10 @@ final class RowInserts<R, K> {
                 || tenant.column().is(Trait.KEY)
                 || !hasKey(row)
                 || fills.lacksKey(row)) {
+            return false;
+        }
+        // A migration may have added the tenant to the key, so that several have it.
+        if (tenant.current() != null && table.get(dao.key(row)).isPresent()) {
             return false;
         }
         var own = tenant.written(ValueCells.of(dao, row).get(tenant.index()));

@@ -155,9 +155,13 @@ final class Statements {
     /** Refuses or reports an update or a delete that has no filter. */
     void requireFilter(String table, @Nullable Condition where) {
         if (Conditions.isAbsent(where)) {
-            reportRule(
+            var problem =
                     "an update or delete of %s has no filter, or only absent ones: to change all rows, pass Conditions.allRows()"
-                            .formatted(table));
+                            .formatted(table);
+            if (Conditions.searchesEmptyList(where)) {
+                throw new StatementRefused(problem, null);
+            }
+            reportRule(problem);
         }
     }
 

@@ -2,14 +2,12 @@ package io.doudou.data;
 
 import org.jooq.Field;
 import org.jooq.Param;
-import org.jooq.QueryPart;
 import org.jooq.TableField;
 import org.jooq.impl.QOM;
 
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 
 /** Finds the expressions in which a stored number, such as cents, passes for the amount itself. */
 final class StoredAmounts {
@@ -51,22 +49,6 @@ final class StoredAmounts {
                     List.of(product.$arg1(), product.$arg2());
             default -> List.of();
         };
-    }
-
-    /** Whether this path ends in a sum or an average of stored numbers that nothing converts. */
-    static boolean isBareTotal(QueryPart[] path) {
-        return path[path.length - 1] instanceof Field<?> total
-                && (total instanceof QOM.Sum || total instanceof QOM.Avg)
-                && WrappedBinding.isRescaled(sameUnit(total).getFirst())
-                && Stream.of(path).noneMatch(StoredAmounts::mayConvert);
-    }
-
-    private static boolean mayConvert(QueryPart part) {
-        return part instanceof QOM.Coerce
-                || part instanceof QOM.Cast
-                || part instanceof QOM.Div
-                || part instanceof QOM.Mul
-                || part instanceof org.jooq.SQL;
     }
 
     /** Whether one has stored numbers, and the other is a column of the amounts themselves. */

@@ -68,12 +68,7 @@ record TenantColumn(String table, Column<?> column, int index) {
     /** The tenant of a row that is written, for the value that its record has. */
     Object written(@Nullable Object given) {
         var current = current();
-        var plain = column.plain(given);
-        boolean isAbsent =
-                plain == null
-                        || plain.equals("")
-                        || plain.equals(NIL)
-                        || (plain instanceof Number number && number.longValue() == 0);
+        boolean isAbsent = isAbsent(given);
         if (current == null && isAbsent) {
             throw new IllegalStateException(
                     "across all tenants, a row of %s must name its tenant in %s: set it, or write it with Tenant.of(id).run(...)"
@@ -83,6 +78,14 @@ record TenantColumn(String table, Column<?> column, int index) {
             throw new ValueRefused(column.name(), "must be empty or the current tenant");
         }
         return Objects.requireNonNull(current == null ? given : current);
+    }
+
+    boolean isAbsent(@Nullable Object given) {
+        var plain = column.plain(given);
+        return plain == null
+                || plain.equals("")
+                || plain.equals(NIL)
+                || (plain instanceof Number number && number.longValue() == 0);
     }
 
     boolean isSame(Object tenant, @Nullable Object other) {

@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import io.doudou.call.Tenant;
+import io.doudou.call.tenant.TenantSettings;
 import io.doudou.data.sql.Jdbc;
 import io.doudou.data.sql.TableNames;
 import io.doudou.data.sql.TenantCaches;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -40,10 +42,12 @@ final class TenantTables implements TenantCaches {
     private final TableWarnings warnings = new TableWarnings();
     private final AtomicInteger changes = new AtomicInteger();
     private final Set<String> cached = ConcurrentHashMap.newKeySet();
+    private final Set<String> openIndexes = ConcurrentHashMap.newKeySet();
     private final UndeclaredTables undeclared = new UndeclaredTables();
     private final DeclaredTenants declared;
     private final Dialect dialect;
     private final boolean isStrict;
+    private final boolean hasClaim;
 
     private volatile @Nullable Inspected inspected;
     private volatile boolean hasQueryCache;
@@ -60,6 +64,7 @@ final class TenantTables implements TenantCaches {
         this.dialect = dialect;
         this.declared = new DeclaredTenants(dialect);
         this.isStrict = StricterRule.CLOSED_TENANTS.binds(settings);
+        this.hasClaim = !settings.get(TenantSettings.CLAIM).isBlank();
     }
 
     void add(String table) {
@@ -68,6 +73,19 @@ final class TenantTables implements TenantCaches {
             tables.add(table);
             noteSchemaChange();
         }
+    }
+
+    /** Notes a unique index that no record declares, and that holds among all tenants. */
+    void addOpenIndex(String table, String index) {
+        warnings.warn(
+                "the unique index %s of %s lacks the tenant, so one tenant can block the rows of another: add the tenant's column to it"
+                        .formatted(index, table));
+        openIndexes.add(index.toLowerCase(Locale.ROOT));
+    }
+
+    /** Whether a duplicate in this index may be the row of another tenant, and must be told. */
+    boolean isOpenIndex(String index) {
+        return isStrict && openIndexes.contains(index.toLowerCase(Locale.ROOT));
     }
 
     /** Notes the DAO of a record without tenants. In {@link #unchecked}, it counts as shared. */
@@ -79,15 +97,22 @@ final class TenantTables implements TenantCaches {
         undeclared.add(table, false);
     }
 
-    /** Refuses a record in use that does not say whether it has tenants, once another has them. */
+    /**
+     * Refuses a record in use that does not say whether it has tenants, once another or the callers
+     * have them.
+     */
     void requireDeclarations() {
-        if (isEmpty()) {
+        if (isEmpty() && !hasClaim) {
             return;
         }
         for (var each = undeclared.first(); each.isPresent(); each = undeclared.first()) {
             refuseSetup(
-                    "%s has tenants, but all of them would see the rows of %s: add a component with @TenantId, or write @Shared on the record"
-                            .formatted(tables.iterator().next(), each.get().getName()));
+                    "%s, but all of them would see the rows of %s: add a component with @TenantId, or write @Shared on the record"
+                            .formatted(
+                                    isEmpty()
+                                            ? "GDD_LOGIN_TENANT_CLAIM gives callers tenants"
+                                            : tables.iterator().next() + " has tenants",
+                                    each.get().getName()));
             undeclared.tolerate(each.get());
         }
     }
@@ -103,6 +128,16 @@ final class TenantTables implements TenantCaches {
     /** Whether the database has a table with tenants, or one of the class path may be in it. */
     boolean mayExist() {
         return !isEmpty() || !declared.isDone();
+    }
+
+    /** Refuses an event in work across all tenants, whose publisher may expect it to have one. */
+    void checkEvent() {
+        if (!isEmpty() && !isUnchecked() && Tenant.find().filter(Tenant.ALL::equals).isPresent()) {
+            refuse(
+                    "an event in Tenant.ALL has no tenant, so no tenant's table or feed gets it:"
+                        + " publish it in Tenant.of(id).run(...), or in database.unchecked(() ->"
+                        + " ...) if it concerns none");
+        }
     }
 
     boolean isUnchecked() {
@@ -167,7 +202,7 @@ final class TenantTables implements TenantCaches {
         }
         Catalog catalog = work -> work.on(connection);
         checkStatement(sql, catalog);
-        checkRoutines(sql, catalog);
+        checkWholeText(sql, catalog);
         if (!isUnchecked() && (hasQueryCache || !cached.isEmpty() || PlainMyBatis.IS_POSSIBLE)) {
             checkCaches(TableNames.inStatement(sql, dialect.product()), catalog);
         }
@@ -256,8 +291,19 @@ final class TenantTables implements TenantCaches {
         }
     }
 
+    /** Checks what only the text of a whole statement shows. */
+    void checkWholeText(String sql, Catalog catalog) {
+        checkRoutines(sql, catalog);
+        if (!isEmpty()
+                && OpenCopies.createsTable(sql)
+                && Tenant.find().isPresent()
+                && !isUnchecked()) {
+            OpenCopies.problem(sql, hasTenants(sql)).ifPresent(this::refuse);
+        }
+    }
+
     /** Refuses a call of a procedure or function that uses a table with tenants. */
-    void checkRoutines(String sql, Catalog catalog) {
+    private void checkRoutines(String sql, Catalog catalog) {
         if (dialect != Dialect.POSTGRES && dialect != Dialect.SQLITE && areWatched()) {
             discover(Set.of(), catalog);
             if (!isEmpty()) {
@@ -345,7 +391,7 @@ final class TenantTables implements TenantCaches {
         warnings.warn(tolerated(problem));
     }
 
-    private void refuse(String problem) {
+    void refuse(String problem) {
         if (isStrict) {
             throw new StatementRefused(problem, null);
         }

@@ -72,7 +72,7 @@ final class TreeLoads {
                 query,
                 (statement, cells) -> {
                     for (var key : keys) {
-                        dao.writeKey(key, cells.forLookup());
+                        dao.writeKey(key, OwnTenantCells.ofKey(rows.sql(), cells));
                     }
                     return read(statement.executeQuery());
                 });

@@ -58,7 +58,7 @@ record UncheckedParts(TenantTables tables, Dialect dialect, TenantTables.Catalog
                 context -> {
                     var sql = context.sql();
                     if (sql != null) {
-                        tables.checkRoutines(sql, catalog);
+                        tables.checkWholeText(sql, catalog);
                     }
                 });
     }

@@ -25,6 +25,19 @@ record DdlReport(Terminal terminal, Proposal proposal) {
                 .forEach(step -> terminal.warning(step.change().words() + "; " + step.warning()));
     }
 
+    /** Prints the changes that drop something, which may have been written by hand. */
+    void drops() {
+        var drops =
+                proposal.steps().stream()
+                        .map(step -> step.change().words())
+                        .filter(words -> words.contains("drop the "))
+                        .toList();
+        if (!drops.isEmpty()) {
+            terminal.warning("delete from the migration what should stay; it will");
+            drops.forEach(words -> terminal.line("  " + words));
+        }
+    }
+
     /** Prints all that the changes do not cover. */
     void remarks() {
         proposal.kept().forEach(kept -> terminal.line(terminal.dim("  left as it is: " + kept)));

@@ -116,6 +116,9 @@ final class Migration implements Callable<Integer> {
         }
         var report = new DdlReport(terminal, proposal);
         report.locks();
+        if (terms.allowDrop()) {
+            report.drops();
+        }
         report.remarks();
         if (proposal.matches()) {
             terminal.line(

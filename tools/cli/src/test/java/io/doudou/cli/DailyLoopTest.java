@@ -229,7 +229,9 @@ class DailyLoopTest {
         project.write(
                 "V3__children.sql", generated + "insert into power select id, power from note;");
         await("select name from power", "[flight]");
-        assertThat(project.run("ddl migration drop_power --allow-drop").status()).isZero();
+        var dropped = project.run("ddl migration drop_power --allow-drop");
+        assertThat(dropped.status()).isZero();
+        assertThat(dropped.output()).contains("what should stay", "drop the column power");
         await(COLUMNS, "[id]");
         await("select name from power", "[flight]");
     }

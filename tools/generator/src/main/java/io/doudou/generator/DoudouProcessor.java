@@ -272,10 +272,12 @@ public final class DoudouProcessor extends AbstractProcessor {
 
     private void auditBodies(TypeGenerator generator) {
         try {
-            LocalClasses.watch(processingEnv, type -> audit(List.of(type), generator));
-            DroppedStatements.watch(
-                    processingEnv,
-                    StricterRule.RULES_IN_STATEMENTS.binds(generator.options().defaults()));
+            var defaults = generator.options().defaults();
+            new LocalClasses(processingEnv, type -> audit(List.of(type), generator)).watch();
+            new DroppedStatements(processingEnv, StricterRule.RULES_IN_STATEMENTS.binds(defaults))
+                    .watch();
+            new UnorderedReceivers(processingEnv, StricterRule.CONSISTENT_EVENTS.binds(defaults))
+                    .watch();
         } catch (IllegalArgumentException | LinkageError otherCompiler) {
             // Only javac shows a processor the bodies of methods.
         }

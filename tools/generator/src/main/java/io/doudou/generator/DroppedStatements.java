@@ -5,12 +5,7 @@ import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
-import com.sun.source.util.JavacTask;
-import com.sun.source.util.TaskEvent;
-import com.sun.source.util.TaskListener;
 import com.sun.source.util.TreePath;
-import com.sun.source.util.TreePathScanner;
-import com.sun.source.util.Trees;
 
 import org.jspecify.annotations.Nullable;
 
@@ -24,13 +19,11 @@ import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeKind;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
-import javax.tools.Diagnostic;
 
 /**
  * Reports a statement of jOOQ that is built and then dropped, because {@code execute} is missing.
  */
-final class DroppedStatements extends TreePathScanner<@Nullable Void, @Nullable Void>
-        implements TaskListener {
+final class DroppedStatements extends BodyScanner {
 
     private static final String PROBLEM =
             "this statement is built, but never runs: end it with .execute(), or a query with"
@@ -38,34 +31,11 @@ final class DroppedStatements extends TreePathScanner<@Nullable Void, @Nullable 
 
     private static final Set<String> BUILDERS = Set.of("org.jooq.DSLContext", "io.doudou.data.Dao");
 
-    private final ProcessingEnvironment environment;
-    private final Trees trees;
     private final boolean isError;
 
-    private DroppedStatements(ProcessingEnvironment environment, boolean isError) {
-        this.environment = environment;
-        this.trees = Trees.instance(environment);
+    DroppedStatements(ProcessingEnvironment environment, boolean isError) {
+        super(environment);
         this.isError = isError;
-    }
-
-    /**
-     * Reports them later in the compilation.
-     *
-     * @throws IllegalArgumentException when the environment is not javac's own
-     */
-    static void watch(ProcessingEnvironment environment, boolean isError) {
-        JavacTask.instance(environment)
-                .addTaskListener(new DroppedStatements(environment, isError));
-    }
-
-    @Override
-    public void finished(TaskEvent event) {
-        if (event.getKind() == TaskEvent.Kind.ANALYZE && event.getTypeElement() != null) {
-            var path = trees.getPath(event.getTypeElement());
-            if (path != null) {
-                scan(path, null);
-            }
-        }
     }
 
     @Override
@@ -86,11 +56,7 @@ final class DroppedStatements extends TreePathScanner<@Nullable Void, @Nullable 
 
     private void check(Tree dropped) {
         if (isNewStatement(dropped) && canRun(trees.getTypeMirror(pathOf(dropped)))) {
-            trees.printMessage(
-                    isError ? Diagnostic.Kind.ERROR : Diagnostic.Kind.WARNING,
-                    PROBLEM + (isError ? "" : " (an error from doudou.defaults 0.6.0 on)"),
-                    dropped,
-                    getCurrentPath().getCompilationUnit());
+            report(isError, PROBLEM, dropped);
         }
     }
 

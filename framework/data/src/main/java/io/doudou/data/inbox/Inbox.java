@@ -5,6 +5,7 @@ import io.doudou.call.Attribution;
 import io.doudou.call.once.OnceKey;
 import io.doudou.call.once.OnceScope;
 import io.doudou.call.once.OnceStore;
+import io.doudou.call.tenant.TenantSettings;
 import io.doudou.data.Database;
 import io.doudou.data.Housekeeping;
 import io.doudou.data.Transaction;
@@ -61,7 +62,11 @@ public final class Inbox implements Resource, OnceStore {
     private Inbox(Database database, Transaction terms, Boundary boundary, Ticker ticker) {
         this.database = database;
         this.terms = terms;
-        this.tenants = new Tenants(StricterRule.ONCE_CHAINS.binds(Housekeeping.settings(database)));
+        var settings = Housekeeping.settings(database);
+        this.tenants =
+                new Tenants(
+                        StricterRule.ONCE_CHAINS.binds(settings),
+                        settings.get(TenantSettings.OF_EARLIER_EVENTS));
         this.workers = new Workers(ticker);
         this.schema = new InboxSchema(database);
         this.transactions =

@@ -35,13 +35,27 @@ final class KeyRows {
     private final HashedKey own;
     private final HashedKey plain;
     private final boolean refusesDoubt;
+    private final Owner ofPlain;
+
+    /** The tenant that a row without one belongs to. */
+    enum Owner {
+        THIS,
+        OTHER,
+        UNKNOWN
+    }
 
     /**
      * @param keys from the most exact one to that without a tenant
      * @param own the one that counts with this node's defaults
      * @param refusesDoubt false if a repeat may have lost or gained its tenant
      */
-    KeyRows(InboxTable table, List<HashedKey> keys, HashedKey own, boolean refusesDoubt) {
+    KeyRows(
+            InboxTable table,
+            List<HashedKey> keys,
+            HashedKey own,
+            boolean refusesDoubt,
+            Owner ofPlain) {
+        this.ofPlain = ofPlain;
         this.table = table;
         this.keys = new ArrayList<>(keys);
         this.own = own;
@@ -94,8 +108,9 @@ final class KeyRows {
             if (keys.indexOf(key) <= keys.indexOf(own)) {
                 return Optional.of(ofOwnKey(row));
             }
-            if (!table.isCopy(row)) {
-                return Optional.of(ofWiderKey(row));
+            var owner = key.equals(plain) ? ofPlain : Owner.UNKNOWN;
+            if (owner != Owner.OTHER && !table.isCopy(row)) {
+                return Optional.of(owner == Owner.THIS ? row.outcome() : ofWiderKey(row));
             }
             keys.remove(key);
         }
@@ -117,7 +132,8 @@ final class KeyRows {
             LOG.log(
                     Level.WARNING,
                     "{0} did not run for a tenant, because its key is stored without that tenant;"
-                            + " unless nodes were just updated, send the tenant with every attempt",
+                        + " unless nodes were just updated, send the tenant with every attempt, or"
+                        + " after adding tenants set GDD_EVENTS_TENANT",
                     own.target());
         }
         return outcome;

@@ -2,6 +2,7 @@ package io.doudou.data.inbox;
 
 import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
+import io.doudou.call.once.OnceKey;
 import io.doudou.release.StricterRule;
 import io.doudou.warning.WarnOnce;
 
@@ -31,14 +32,17 @@ final class Tenants {
     private static final Logger LOG = System.getLogger(Inbox.class.getName());
 
     private final boolean guesses;
+    private final String first;
     private final WarnOnce uncounted = new WarnOnce();
     private final Set<String> names = ConcurrentHashMap.newKeySet();
 
     /**
      * @param guesses false for a project with earlier defaults, whose repeats may differ in such
      *     metadata
+     * @param first the id of the tenant that has the events from before tenants; may be empty
      */
-    Tenants(boolean guesses) {
+    Tenants(boolean guesses, String first) {
+        this.first = first;
         this.guesses = guesses;
     }
 
@@ -58,7 +62,15 @@ final class Tenants {
     KeyRows rowsOf(HashedKey plain, InboxTable table) {
         var exact = plain.of(text(name -> isCertain(name) || USUAL.matcher(name).matches()));
         var keys = Stream.of(exact, plain.of(text(this::isCertain)), plain).distinct().toList();
-        return new KeyRows(table, keys, plain.of(current()), guesses);
+        return new KeyRows(table, keys, plain.of(current()), guesses, owner(plain));
+    }
+
+    private KeyRows.Owner owner(HashedKey plain) {
+        var tenant = Attribution.of(CallScope.current()).sentTenant();
+        if (first.isEmpty() || tenant.isEmpty() || plain.kind() != OnceKey.Kind.EVENT) {
+            return KeyRows.Owner.UNKNOWN;
+        }
+        return tenant.get().id().equals(first) ? KeyRows.Owner.THIS : KeyRows.Owner.OTHER;
     }
 
     private static String text(Predicate<String> isTenant) {

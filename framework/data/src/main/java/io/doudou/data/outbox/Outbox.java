@@ -11,6 +11,7 @@ import io.doudou.broker.Subscription;
 import io.doudou.broker.Terms;
 import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
+import io.doudou.call.Tenant;
 import io.doudou.call.once.OnceScope;
 import io.doudou.data.Database;
 import io.doudou.data.Housekeeping;
@@ -215,10 +216,20 @@ public final class Outbox implements Broker, Resource, StoredQueue.Keeper, Publi
      * before it.
      */
     private Message sent(Message message) {
-        var scope = CallScope.current();
+        Housekeeping.checkTenantOfEvent(database);
+        var scope = publishingScope();
         return Housekeeping.isInTransaction(database)
                 ? database.unchecked(() -> OnceScope.outside(() -> message.sentIn(scope)))
                 : message.sentIn(scope);
+    }
+
+    /** A program with tenants marks an event without one, so that none adopts it as an old one. */
+    private CallScope publishingScope() {
+        var scope = CallScope.current();
+        var attribution = Attribution.of(scope);
+        return attribution.tenant() == null && Housekeeping.hasTenants(database)
+                ? attribution.withTenant(Tenant.ALL).in(scope)
+                : scope;
     }
 
     /** Runs an insert, again if it came before the creation of its table. */

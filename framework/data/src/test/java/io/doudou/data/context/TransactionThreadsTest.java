@@ -36,7 +36,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -168,7 +167,7 @@ class TransactionThreadsTest {
     }
 
     @Test
-    void aLazyQueryRunsForItsCreatorOrIsRefused() {
+    void aLazyQueryRunsForItsCreator() {
         open("0.6.0");
         var bolt = Tenant.of("bolt");
         var query = database.jooq().select(DSL.one().convertFrom(_ -> Tenant.current().id()));
@@ -178,8 +177,6 @@ class TransactionThreadsTest {
                     assertThat(bolt.call(query::fetchStream).map(it -> it.value1()))
                             .containsExactly("bolt");
                     assertThat(query.fetchStream().map(it -> it.value1())).containsExactly("*");
-                    var escaped = bolt.call(() -> List.of(query.fetchStream())).getFirst();
-                    assertThatThrownBy(escaped::toList).hasMessageContaining("fetchLazy()");
                 });
     }
 

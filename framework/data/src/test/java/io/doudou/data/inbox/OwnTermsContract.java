@@ -7,12 +7,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.call.CallScope;
+import io.doudou.call.Tenant;
 import io.doudou.call.once.OnceKey;
 import io.doudou.call.once.OnceStore;
+import io.doudou.call.tenant.TenantSettings;
 import io.doudou.data.Bounded;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
+import io.doudou.data.Housekeeping;
 import io.doudou.data.StatementRefused;
 import io.doudou.data.Transaction;
 import io.doudou.data.Transaction.Isolation;
@@ -254,6 +257,27 @@ abstract class OwnTermsContract {
                 .isInstanceOfSatisfying(
                         Fault.class, it -> assertThat(it.code()).isEqualTo("once.tenant-unclear"));
         assertThat(as("tenant", "south", call("fee", "more"))).isEqualTo("other arguments");
+    }
+
+    @Test
+    void theIdsFromBeforeTenantsBelongToTheTenantOfTheSetting() throws Exception {
+        inbox.run(event("1"), () -> new byte[0]);
+        var settings =
+                Housekeeping.settings(database).with(TenantSettings.OF_EARLIER_EVENTS, "first");
+        try (var adopted = Database.of(settings);
+                var own = Inbox.of(adopted)) {
+            var outcomes = new ArrayList<OnceStore.Outcome>();
+            for (var tenant : List.of("first", "second", "second", "third")) {
+                outcomes.add(Tenant.of(tenant).call(() -> own.run(event("1"), () -> new byte[0])));
+            }
+
+            assertThat(outcomes)
+                    .hasExactlyElementsOfTypes(
+                            OnceStore.Repeated.class,
+                            OnceStore.Done.class,
+                            OnceStore.Repeated.class,
+                            OnceStore.Done.class);
+        }
     }
 
     @Test

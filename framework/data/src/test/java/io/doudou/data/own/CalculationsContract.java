@@ -381,20 +381,17 @@ abstract class CalculationsContract {
     }
 
     @Test
-    void earlierDefaultsRefuseAWrongTotalAndKeepARightOne() {
+    void earlierDefaultsRefuseMixedUnitsAndKeepARightTotal() {
         try (var earlier = Databases.withDefaults("0.5.0", url)) {
             var jooq = earlier.jooq();
             var sum = DSL.sum(QUOTE.PRICE);
             List<Query> wrong =
                     List.of(
-                            jooq.select(sum).from(QUOTE),
-                            jooq.select(DSL.avg(QUOTE.PRICE.mul(QUOTE.ID)).as("mean")).from(QUOTE),
                             jooq.select(QUOTE.PRICE.plus(QUOTE.AMOUNT)).from(QUOTE),
                             jooq.selectFrom(QUOTE).where(QUOTE.PRICE.gt(QUOTE.AMOUNT)),
                             jooq.select(QUOTE.AMOUNT)
                                     .from(QUOTE)
                                     .union(DSL.select(QUOTE.PRICE).from(QUOTE)),
-                            jooq.select(DSL.multiset(DSL.select(QUOTE.PRICE).from(QUOTE))),
                             jooq.update(QUOTE).set(QUOTE.AMOUNT, QUOTE.PRICE).where(allRows()));
 
             assertThat(wrong)
@@ -413,6 +410,30 @@ abstract class CalculationsContract {
                                     .intoList())
                     .map(it -> number(it).toString())
                     .containsExactly("119.59", "119.59", "11959.00");
+        }
+    }
+
+    /** A program of 0.5.0 may convert such a sum itself, or only sort by it. */
+    @Test
+    void aSumOfTheStoredFormIsRefusedAndWithEarlierDefaultsWarns() {
+        var sum = DSL.sum(QUOTE.PRICE);
+        try (var earlier = Databases.withDefaults("0.5.0", url);
+                var log = new LogLines("io.doudou.data")) {
+            var jooq = earlier.jooq();
+
+            assertThat(jooq.select(sum).from(QUOTE).fetchOne(0, Long.class)).isEqualTo(11959);
+            assertThat(jooq.select(QUOTE.ID).from(QUOTE).groupBy(QUOTE.ID).orderBy(sum).fetch())
+                    .isNotEmpty();
+            assertThat(jooq.select(QUOTE.PRICE.mul(QUOTE.AMOUNT)).from(QUOTE).fetch()).isNotEmpty();
+            assertThat(log.with("would calculate with the stored form")).isNotEmpty();
+            assertThat(jooq.select(DSL.multiset(DSL.select(QUOTE.PRICE).from(QUOTE))).getSQL())
+                    .isNotEmpty();
+            assertThat(log.with("in a multiset")).isNotEmpty();
+        }
+        var nested = DSL.multiset(DSL.select(QUOTE.PRICE).from(QUOTE));
+        for (var field : List.of(sum, QUOTE.PRICE.mul(QUOTE.AMOUNT), nested)) {
+            assertThatThrownBy(() -> database.jooq().select(field).from(QUOTE).fetch())
+                    .isInstanceOf(StatementRefused.class);
         }
     }
 

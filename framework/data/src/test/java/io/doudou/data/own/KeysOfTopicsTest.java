@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import java.util.List;
 import java.util.Map;
 
 /** The compiler names a key whose events lose their order between two topics. */
@@ -37,5 +38,53 @@ class KeysOfTopicsTest {
                 .singleElement()
                 .asString()
                 .contains(kind, "@Topic(value = \"orders\", kind = \"cancelled\")");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0.6.0, bookingId, bookings, refunds, ERROR",
+        "0.6.0, id, booking.made, booking.cancelled, ERROR",
+        "0.5.0, bookingId, bookings, refunds, WARNING"
+    })
+    void oneReceiverOfTwoTopicsAboutOneThingIsReportedWithoutAKeyToo(
+            String defaults, String id, String first, String second, String kind) {
+        assertThat(subscribe(defaults, id, first, second, "of(billing)"))
+                .singleElement()
+                .asString()
+                .contains(kind + " Billing.java", "cancelled can overtake booked of the same " + id)
+                .contains("onBooked(...).and(onCancelled(...))");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "bookingId, bookings, refunds,"
+                + " onBooked(billing::booked).and(EventsTopics.onCancelled(billing::cancelled))",
+        "bookingId, bookings, bookings, of(billing)",
+        "id, users, products, of(billing)",
+        "eventId, booking.made, booking.cancelled, of(billing)"
+    })
+    void oneTopicUnrelatedEventsAndReceiversOfTheirOwnAreRight(
+            String id, String first, String second, String subscription) {
+        assertThat(subscribe("0.6.0", id, first, second, subscription)).isEmpty();
+    }
+
+    private static List<String> subscribe(
+            String defaults, String id, String first, String second, String subscription) {
+        var events =
+                """
+                public interface Events {
+                    record Booked(long %1$s) {}
+                    record Cancelled(long %1$s) {}
+
+                    @Topic("%2$s") void booked(Booked event);
+                    @Topic(value = "%3$s", kind = "cancelled") void cancelled(Cancelled event);
+                }
+                """
+                        .formatted(id, first, second);
+        var billing =
+                "class Billing { Object listen(Events billing) { return EventsTopics.%s; } }"
+                        .formatted(subscription);
+        var files = Map.of("shop.Events", events, "shop.Billing", billing);
+        return Sources.compile(false, files, "-Adoudou.defaults=" + defaults).problems();
     }
 }

@@ -202,6 +202,16 @@ abstract class UpdateRulesContract {
     }
 
     @Test
+    void earlierDefaultsRefuseAnEmptyListTooBecauseItFoundNothingThen() {
+        try (var earlier = Databases.withDefaults("0.5.0", url)) {
+            assertThatThrownBy(
+                            () -> StockDao.of(earlier).deleteWhere(STOCK.TAGS.contains(List.of())))
+                    .hasMessageContaining("allRows()");
+        }
+        assertThat(stocks.countAll()).isOne();
+    }
+
+    @Test
     void anInsertWithoutAVersionBeginsAtZero() {
         var insert =
                 jooq.insertInto(STOCK)

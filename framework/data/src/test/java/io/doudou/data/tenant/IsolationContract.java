@@ -14,6 +14,7 @@ import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
 import io.doudou.data.schema.Tables;
+import io.doudou.health.warm.StartCheck;
 import io.doudou.testkit.LogLines;
 
 import org.jooq.Result;
@@ -142,6 +143,62 @@ abstract class IsolationContract {
                                     .hasMessageContaining("truncate would delete");
                         }
                     });
+        }
+    }
+
+    @Test
+    void aNewTableThatOtherTenantsCouldReadIsRefused() {
+        try (var database = open("0.6.0")) {
+            var create = "create temporary table report (title varchar(9))";
+            Runnable plain = () -> database.jooq().execute(create);
+
+            assertThatThrownBy(() -> ACME.run(plain)).hasMessageContaining("on commit drop");
+            assertThatThrownBy(
+                            () ->
+                                    ACME.run(
+                                            () ->
+                                                    database.jdbc(
+                                                            it ->
+                                                                    it.prepareStatement(create)
+                                                                            .execute())))
+                    .hasMessageContaining("on commit drop");
+            if (dialect == Dialect.POSTGRES) {
+                var copy = database.jooq().query("create table archive as select * from bill");
+                assertThatThrownBy(() -> ACME.run(copy::execute)).hasMessageContaining("this copy");
+                ACME.run(() -> database.jooq().execute(create + " on commit drop"));
+            }
+            ACME.run(() -> database.unchecked(plain::run));
+        }
+    }
+
+    @Test
+    void aHandWrittenUniqueIndexWithoutTheTenantIsNamedAndLosesNoRow() throws Exception {
+        try (var log = new LogLines("io.doudou.data");
+                var database = Databases.withDefaults("0.6.0", Databases.forTenants(dialect))) {
+            Tables.update(database, Note.class);
+            var notes = NoteDao.of(database);
+            var part = dialect == Dialect.POSTGRES ? "lower(text)" : "text";
+            database.unchecked(
+                    () -> {
+                        database.jooq()
+                                .execute(
+                                        "create unique index one_text on note (%s)"
+                                                .formatted(part));
+                        database.jooq()
+                                .execute(
+                                        "create unique index own_text on note (tenant, %s)"
+                                                .formatted(part));
+                    });
+            ((StartCheck) database.checks().getFirst().inspection()).checkStart();
+            BOLT.run(() -> notes.insert(Note.of(1, "a", "bug")));
+
+            assertThat(log.with("lacks the tenant"))
+                    .singleElement()
+                    .asString()
+                    .contains("one_text");
+            assertThatThrownBy(() -> ACME.run(() -> notes.insertIfAbsent(Note.of(2, "b", "bug"))))
+                    .isInstanceOf(ConstraintViolated.class);
+            assertThat(BOLT.call(() -> notes.insertIfAbsent(Note.of(3, "a", "other")))).isEmpty();
         }
     }
 

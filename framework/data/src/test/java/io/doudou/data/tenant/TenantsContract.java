@@ -14,6 +14,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.doudou.broker.Broker;
 import io.doudou.broker.Message;
 import io.doudou.broker.SubscriptionOptions;
+import io.doudou.call.Attribution;
 import io.doudou.call.Caller;
 import io.doudou.call.Tenant;
 import io.doudou.call.once.OnceKey;
@@ -52,6 +53,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 
@@ -458,6 +460,97 @@ abstract class TenantsContract {
                                                         .execute()));
         assertThat(ACME.call(() -> notes.get(1L)))
                 .contains(new Note(1, "acme", "a", "fourth", "ada", "alan"));
+    }
+
+    @Test
+    void aKeyWithoutItsTenantIsReadAsItIsWritten() {
+        Tables.update(database, Stock.class);
+        var stocks = StockDao.of(database);
+        var key = new StockDao.Key(0, "tea");
+        Tenant.of("8").run(() -> stocks.insert(new Stock(0, "tea", 80, 0)));
+
+        Tenant.of("7")
+                .run(
+                        () -> {
+                            assertThat(stocks.get(key)).isEmpty();
+                            stocks.insert(new Stock(0, "tea", 70, 0));
+
+                            assertThat(stocks.get(key)).map(Stock::units).hasValue(70);
+                            assertThat(database.transaction(() -> stocks.lock(key))).isPresent();
+                            assertThat(stocks.delete(key)).isTrue();
+                        });
+        assertThat(Tenant.ALL.call(() -> stocks.selectAll())).map(Stock::units).containsExactly(80);
+    }
+
+    @Test
+    void aChangeThatWasBuiltForOneTenantDoesNotRunForAnother() {
+        OTHER.run(() -> notes.insert(Note.of(1, "a", "foreign")));
+        var jooq = database.jooq();
+        var ofNobody = jooq.update(NOTE).set(NOTE.TEXT, "kept").where(NOTE.CODE.eq("a"));
+        List<Query> ofAcme =
+                ACME.call(
+                        () ->
+                                List.of(
+                                        notes.updating().set(NOTE.TEXT, "x").where(NOTE.ID.gt(0L)),
+                                        jooq.delete(NOTE).where(NOTE.ID.gt(0L))));
+
+        assertThat(OTHER.call(ofNobody::execute)).isOne();
+        for (var query : ofAcme) {
+            assertThatThrownBy(() -> OTHER.run(query::execute)).hasMessageContaining("built for");
+            assertThatThrownBy(() -> Tenant.ALL.run(jooq.batch(query)::execute))
+                    .hasMessageContaining("built for");
+        }
+        assertThat(ACME.call(jooq.batch(ofAcme)::execute)).containsExactly(0, 0);
+        assertThat(OTHER.call(() -> notes.selectAll())).map(Note::text).containsExactly("kept");
+    }
+
+    @Test
+    void aLazyQueryIsReadForAnotherTenantOnlyIfItsTablesHaveNone() {
+        var jooq = database.jooq();
+        var streams =
+                ACME.call(
+                        () ->
+                                List.of(
+                                        jooq.selectOne().fetchStream(),
+                                        jooq.selectFrom(NOTE).fetchStream()));
+
+        assertThat(OTHER.call(streams.getFirst()::count)).isOne();
+        assertThatThrownBy(() -> Tenant.ALL.run(streams.getLast()::count))
+                .hasMessageContaining("fetchLazy()");
+    }
+
+    @Test
+    void anEventOfAnOutboxBesideTenantsIsNotTakenForOneFromBeforeThem() throws Exception {
+        var received = new LinkedBlockingQueue<Message>();
+        try (var broker = Broker.inMemory(Ticker.system(), new Random(1));
+                var outbox = Outbox.of(database, broker)) {
+            broker.subscribe(
+                    "notes", it -> received.add(it.message()), SubscriptionOptions.defaults());
+
+            outbox.publish("notes", Message.of("of nobody"));
+
+            assertThat(received.take().header(Attribution.TENANT_HEADER)).hasValue(Tenant.ALL.id());
+        }
+    }
+
+    @Test
+    void anEventInWorkForAllTenantsMustNameOneOrSayThatItHasNone() throws Exception {
+        var received = new LinkedBlockingQueue<String>();
+        try (var broker = Broker.inMemory(Ticker.system(), new Random(1));
+                var outbox = Outbox.of(database, broker)) {
+            broker.subscribe(
+                    "notes",
+                    _ -> received.add(Tenant.find().map(Tenant::id).orElse("none")),
+                    SubscriptionOptions.defaults());
+            Runnable publish = () -> outbox.publish("notes", Message.of("due"));
+
+            assertThatThrownBy(() -> Tenant.ALL.run(publish)).hasMessageContaining("Tenant.of(id)");
+            Tenant.ALL.run(() -> ACME.run(publish));
+            Tenant.ALL.run(() -> database.unchecked(publish::run));
+
+            assertThat(List.of(received.take(), received.take()))
+                    .containsExactlyInAnyOrder(ACME.id(), "none");
+        }
     }
 
     @Test

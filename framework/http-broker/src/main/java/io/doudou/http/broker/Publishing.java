@@ -133,7 +133,11 @@ final class Publishing implements Backlogs.Sender, AutoCloseable {
         if (hasSubscribers || DeadLetter.isTopic(topic)) {
             unsubscribed.remove(topic);
         } else if (unsubscribed.size() < UNSUBSCRIBED_MAX && unsubscribed.add(topic)) {
-            LOG.log(Level.INFO, "nothing is subscribed to " + topic + ": its messages are dropped");
+            LOG.log(
+                    Level.WARNING,
+                    "nothing is subscribed to "
+                            + topic
+                            + ": its messages are dropped; the outbox would keep them");
         }
     }
 

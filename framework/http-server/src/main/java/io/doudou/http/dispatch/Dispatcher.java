@@ -48,17 +48,21 @@ public class Dispatcher {
     private final String root;
     private final String scheme;
     private final WatchedRoute refusals;
+    private final StrayValues strayValues;
 
     /**
      * @param root the path in front of all routes
      * @param scheme of the server: {@code http} or {@code https}
+     * @param refusesStrayValues whether a path variable must not lead to another route
      */
     public Dispatcher(
             List<Route> routes,
             Filters filters,
             HandlerThreads threads,
             String root,
-            String scheme) {
+            String scheme,
+            boolean refusesStrayValues) {
+        this.strayValues = new StrayValues(refusesStrayValues);
         this.filters = filters;
         this.threads = threads;
         this.root = root;
@@ -71,7 +75,13 @@ public class Dispatcher {
 
     /** Creates a dispatcher with the filters and protocols of another, and no routes. */
     protected Dispatcher(Dispatcher other) {
-        this(List.of(), other.filters, other.threads, other.root, other.scheme);
+        this(
+                List.of(),
+                other.filters,
+                other.threads,
+                other.root,
+                other.scheme,
+                other.strayValues.isStrict());
         protocols = other.protocols;
     }
 
@@ -80,6 +90,7 @@ public class Dispatcher {
         hasPublicRoutes |= route.isPublic();
         if (!route.path().isEmpty()) {
             table.add(root + route.path(), endpoint);
+            strayValues.add(route);
         }
         route.procedure().ifPresent(procedure -> add(procedure.name(), endpoint));
     }
@@ -256,7 +267,23 @@ public class Dispatcher {
         // Clients repeat a redirected POST as a GET without its body, if at all.
         return method.equals("GET") || method.equals("HEAD")
                 ? endpointWith(method, target, redirect(other))
-                : find(method, other);
+                : withOtherSlash(method, target);
+    }
+
+    private RouteTable.Found withOtherSlash(String method, Target target) {
+        var found = find(method, target.withOtherSlash());
+        // No route has a fixed segment with a brace, so only a variable matches.
+        var ofItem = target.path().endsWith("/") ? table.find(method, target.path() + "{}") : null;
+        return ofItem == null || isRefusal(found)
+                ? found
+                : strayValues
+                        .ofLastSlash(ofItem.endpoint().route())
+                        .map(fault -> refusing(method, target, fault))
+                        .orElse(found);
+    }
+
+    StrayValues strayValues() {
+        return strayValues;
     }
 
     /** An endpoint for a verb that a path does not have, which names those that it has. */

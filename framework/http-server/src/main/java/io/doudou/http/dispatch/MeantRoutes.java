@@ -17,14 +17,18 @@ final class MeantRoutes {
     static RouteTable.Found find(
             Dispatcher dispatcher, String method, Target target, HeaderList headers) {
         var found = dispatcher.find(method, target);
-        var isCertain = found.variables().isEmpty() && !dispatcher.isRefusal(found);
-        var meant = isCertain ? null : headers.get(MeantRoute.HEADER);
+        var meant = headers.get(MeantRoute.HEADER);
         if (meant == null) {
             return found;
         }
         // With OPTIONS, a client asks before it sends a body that it cannot send again.
         var matched =
                 method.equals("OPTIONS") ? dispatcher.find(MeantRoute.verb(meant), target) : found;
+        var stray =
+                dispatcher.strayValues().ofCall(meant, target, matched.endpoint().route().path());
+        if (stray.isPresent()) {
+            return dispatcher.refusing(method, target, stray.get());
+        }
         if (dispatcher.isRefusal(matched)) {
             return dispatcher.isRefusal(found) ? marked(found, MeantRoute.MISSING) : found;
         }

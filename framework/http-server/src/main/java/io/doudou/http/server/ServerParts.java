@@ -122,7 +122,13 @@ public record ServerParts(
                                 ticker));
         var scheme = settings.get(HttpOptions.TLS_CERTIFICATE).isEmpty() ? "http" : "https";
         return new ServerParts(
-                new Dispatcher(routes, filters, threads, root, scheme),
+                new Dispatcher(
+                        routes,
+                        filters,
+                        threads,
+                        root,
+                        scheme,
+                        StricterRule.MEANT_ROUTES.binds(settings)),
                 threads,
                 limits,
                 deadline,

@@ -21,7 +21,8 @@ class GuideStepsTest {
     private static final ReleaseNumber FIRST = new ReleaseNumber(0, 4, 0);
     private static final Pattern TITLE = Pattern.compile("(?s)\\*\\*(.+?)\\.?\\*\\*");
     private static final Pattern WITHOUT_STEPS =
-            Pattern.compile("Do this first|The rules of|Faults that may|Roll back");
+            Pattern.compile(
+                    "Do this first|Upgrade the project|The rules of|Faults that may|Roll back");
 
     private final List<UpgradeStep> steps = UpgradeStep.all();
 
