@@ -1,5 +1,7 @@
 package io.doudou.hosted;
 
+import io.doudou.option.MisspeltSettings;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -87,14 +89,27 @@ public final class ProgramVariables {
                 mistakes.add(
                         "%s would apply to all services; begin its name with that of one, as in %s"
                                 .formatted(name, prefixes.getFirst() + name));
-            } else if (name.matches("\\w+" + SEPARATOR + "(GDD|DB)_.*")
-                    && prefixes.stream().noneMatch(name::startsWith)) {
+            } else if (prefixes.stream().noneMatch(name::startsWith)
+                    && meansProgram(name, prefixes)) {
                 mistakes.add(
                         "%s names no service; their settings begin with %s"
                                 .formatted(name, String.join(", ", new TreeSet<>(prefixes))));
             }
         }
         return mistakes;
+    }
+
+    /** Variables of other software may have the separator too, as {@code npm_config__cache} has. */
+    private static boolean meansProgram(String name, List<String> prefixes) {
+        int end = name.indexOf(SEPARATOR);
+        if (end < 1) {
+            return false;
+        }
+        var written = name.substring(0, end).toUpperCase(Locale.ROOT);
+        var names = prefixes.stream().map(it -> it.replaceFirst(SEPARATOR + "$", "")).toList();
+        return name.matches("\\w+" + SEPARATOR + "(GDD|DB)_.*")
+                || names.contains(written)
+                || !MisspeltSettings.among(List.of(written), names).isEmpty();
     }
 
     /**

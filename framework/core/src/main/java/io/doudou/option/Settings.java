@@ -424,6 +424,11 @@ public final class Settings {
             if (SecretFiles.mayHold(option) && hidesFile(option)) {
                 warnings.add(
                         "%1$s_FILE is not read, because %1$s is set too".formatted(option.key()));
+            } else if (hasUnreadFile(option)
+                    && !aliases.contains(option.key() + SecretFiles.SUFFIX)) {
+                warnings.add(
+                        "%1$s_FILE is not read, because %1$s is no secret; mark its option with secret()"
+                                .formatted(option.key()));
             }
         }
         withLoginsInFiles(known).forEach(option -> finalSpace(option).ifPresent(warnings::add));
@@ -439,6 +444,13 @@ public final class Settings {
                                 found.origin()
                                         + " names a file whose text ends in a space, which counts"
                                         + " as part of the value; if it is not, remove it");
+    }
+
+    /** For a name with {@code GDD_}, the warning of unknown names says so. */
+    private boolean hasUnreadFile(Option<?> option) {
+        return !option.key().startsWith("GDD_")
+                && !SecretFiles.mayHold(option)
+                && !text(option.key() + SecretFiles.SUFFIX).orElse("").isBlank();
     }
 
     private boolean hidesFile(Option<?> option) {

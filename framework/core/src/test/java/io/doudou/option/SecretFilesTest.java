@@ -90,6 +90,19 @@ class SecretFilesTest {
     }
 
     @Test
+    void aFileForAnOptionThatIsNoSecretIsNamed() {
+        var footer = Option.text("MAIL_FOOTER", "");
+        var settings = load(Map.of("MAIL_FOOTER_FILE", "footer.txt"));
+
+        assertThat(settings.warnings(List.of(footer)))
+                .singleElement()
+                .asString()
+                .contains("MAIL_FOOTER_FILE is not read", "secret()");
+        assertThat(settings.warnings(List.of(footer, Option.text("MAIL_FOOTER_FILE", ""))))
+                .isEmpty();
+    }
+
+    @Test
     void aValueBesideItsFileWinsWithAWarningUnlessItIsBlank() throws IOException {
         save("mounted");
         var both = load(Map.of("GDD_MANAGE_PASS_FILE", "secret", "GDD_MANAGE_PASS", "set"));

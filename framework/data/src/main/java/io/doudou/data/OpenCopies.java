@@ -6,8 +6,11 @@ import java.util.regex.Pattern;
 /** Finds a table that a tenant's work creates, and that other tenants could then read. */
 final class OpenCopies {
 
+    /** Without Doudou's own tables, with which it compares and migrates a schema. */
     private static final Pattern CREATE =
-            Pattern.compile("(?i)\\s*create\\s+(\\w+\\s+){0,3}table\\b");
+            Pattern.compile(
+                    "(?i)\\s*create\\s+(\\w+\\s+){0,3}table\\b(?!(\\s+if not exists)?\\W+doudou_)");
+
     private static final Pattern TEMPORARY_TABLE =
             Pattern.compile("(?i)\\s*create\\s+(\\w+\\s+){0,2}temp(orary)?\\s+table\\b");
     private static final Pattern ENDS_AT_COMMIT =

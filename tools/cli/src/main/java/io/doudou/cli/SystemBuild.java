@@ -88,6 +88,7 @@ final class SystemBuild {
         var gateway = all.get(system.services().indexOf(system.gateway()));
         var joined = gateway.asOneProcess(all, system.profile(context));
         printChanges(system.gateway(), joined);
+        joined.warningsOfPatches().forEach(context.terminal()::warning);
         for (int i = 0; i < all.size(); i++) {
             printLeftAtHome(system.services().get(i), all.get(i));
         }

@@ -44,9 +44,24 @@ class DeployOneProcessTest {
         var door = cluster.kubectl("get", "svc", "gateway", "-o", "jsonpath={.metadata.uid}");
 
         depot.push("prod", "", "one --one-process");
+        setSecret("stock", "STOCK_SUPPLIER", "rotated");
+        assertThat(deploy().output()).contains("STOCK__STOCK_SUPPLIER, in the Secret stock");
+        assertThat(workloads()).doesNotContain("deployment.apps/gateway");
+        setSecret("stock", "STOCK_SUPPLIER", "secret-of-prod");
         assertThat(svc("", "deploy")).contains("stock still runs apart", "desk still runs apart");
         svc("stock", "shutdown --yes");
         svc("desk", "shutdown --yes");
+
+        assertThat(run("gateway", "deploy --undo").output()).contains("would run nowhere");
+        depot.push("staging", "", "one --one-process");
+        var mixedUp =
+                depot.run(
+                        "staging",
+                        "gateway",
+                        "svc shutdown --yes",
+                        cluster::connected,
+                        new KubeletTicker(kubelet, "default"));
+        assertThat(mixedUp.output()).contains("runs the environment prod");
 
         assertThat(workloads()).containsExactly("deployment.apps/gateway");
         assertThat(podsOf("depot/depot:one"))
@@ -63,6 +78,7 @@ class DeployOneProcessTest {
                                         .doesNotContainKeys(
                                                 "GDD_LOGIN_API_KEYS", "GDD_RATE_ADDRESS"));
         assertThat(svc("", "deploy")).contains("Nothing has changed").doesNotContain("apart");
+        staleSecretsAreNamed();
 
         depot.push("prod", "", "again");
         svc("", "deploy");
@@ -81,6 +97,29 @@ class DeployOneProcessTest {
                 .isEqualTo(door);
     }
 
+    private void staleSecretsAreNamed() {
+        setSecret("gateway", "GDD_MANAGE_OTHER_PASS", "withdrawn-in-the-profile");
+        assertThat(svc("", "deploy")).contains("the pods still get GDD_MANAGE_OTHER_PASS");
+
+        setSecret("gateway", "STOCK__STOCK_CARRIER", "earlier");
+        var refused = deploy();
+        assertThat(refused.status()).isOne();
+        assertThat(refused.output()).contains("would keep the old value of STOCK__STOCK_CARRIER");
+
+        var deletion = "{\"data\":{\"STOCK__STOCK_CARRIER\":null}}";
+        assertThat(refused.output()).contains(deletion);
+        cluster.kubectl("patch", "secret", "gateway", "-p", deletion);
+    }
+
+    private void setSecret(String name, String key, String value) {
+        var patch = "{\"stringData\":{\"%s\":\"%s\"}}".formatted(key, value);
+        cluster.kubectl("patch", "secret", name, "-p", patch);
+    }
+
+    private CommandRun deploy() {
+        return run("", "deploy");
+    }
+
     private List<String> workloads() {
         return cluster.kubectl("get", "deploy,sts", "-o", "name").lines().toList();
     }
@@ -92,14 +131,17 @@ class DeployOneProcessTest {
     }
 
     private String svc(String where, String line) {
-        var run =
-                depot.run(
-                        "prod",
-                        where,
-                        "svc " + line,
-                        cluster::connected,
-                        new KubeletTicker(kubelet, "default"));
+        var run = run(where, line);
         assertThat(run.status()).as(run.output()).isZero();
         return run.output();
+    }
+
+    private CommandRun run(String where, String line) {
+        return depot.run(
+                "prod",
+                where,
+                "svc " + line,
+                cluster::connected,
+                new KubeletTicker(kubelet, "default"));
     }
 }

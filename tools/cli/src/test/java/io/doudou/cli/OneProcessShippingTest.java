@@ -114,6 +114,34 @@ class OneProcessShippingTest {
     }
 
     @Test
+    void theKeysOfTokensComeFromThePortThatTheProfileGivesTheIssuer() throws IOException {
+        var depot = original.copyTo(folder);
+        depot.succeeds("", "", "add users");
+        depot.append("accounts/.env.prod", "GDD_PORT=7064");
+
+        assertThat(depot.succeeds("prod", "", "svc settings"))
+                .contains("takes all clients for one");
+        assertThat(settings(depot, "stock").get("GDD_LOGIN_KEY_SET"))
+                .startsWith("http://127.0.0.1:7064/");
+
+        depot.append("stock/.env.prod", "GDD_LOGIN_KEY_SET=http://127.0.0.1:8080/keys");
+        depot.append("gateway/.env.prod", "GDD_HTTP_TRUSTED_PROXIES=127.0.0.1");
+        assertThat(depot.succeeds("prod", "", "svc settings")).doesNotContain("all clients");
+        assertThat(settings(depot, "stock"))
+                .containsEntry("GDD_LOGIN_KEY_SET", "http://127.0.0.1:8080/keys");
+    }
+
+    @Test
+    void aSettingThatItsServiceWillNotReadIsNamed() throws IOException {
+        var depot = original.copyTo(folder);
+        depot.append("desk/.env.prod", "STOCK_CARRIER=misplaced\nJAVA_OPTS=-Xmx200m");
+
+        assertThat(depot.push("prod", "", "apart"))
+                .containsOnlyOnce("but only another service declares it")
+                .contains("STOCK_CARRIER is in the profile of desk", "ignores JAVA_OPTS");
+    }
+
+    @Test
     void packingJudgesTheSettingsThatTheCommandHasWritten() throws IOException {
         var depot = original.copyTo(folder);
         depot.append("stock/.env.prod", "GDD_MODE=micro\nGDD_MEM_BIND=0.0.0.0");
@@ -170,7 +198,10 @@ class OneProcessShippingTest {
         depot.append("gateway/.env.prod", "GDD_RATE_ADDRESS=5/s");
         depot.push("prod", "", "apart");
 
-        depot.push("prod", "", "one --one-process");
+        depot.edit("stock/deploy/common/kustomization.yaml", "patches: \\[]", "patches: [{}]");
+        assertThat(depot.push("prod", "", "one --one-process"))
+                .contains("the patches of stock do not apply")
+                .doesNotContain("patches of desk");
         var pushed = depot.read(RENDERED);
         assertThat(pushed)
                 .contains("kind: Deployment", "registry.example/depot/depot:one")

@@ -173,6 +173,9 @@ class OneProcessTest {
                 .contains(
                         "GDD_DB_URL would apply to all services",
                         "STOK__GDD_DB_URL names no service");
+        assertThat(failure(Map.of("STOK__HABIT", "a", "stock__HABIT", "b", "OTHER__HABIT", "c")))
+                .contains("STOK__HABIT names no service", "stock__HABIT names no service")
+                .doesNotContain("OTHER__");
         assertThat(failure(Map.of("STOCK__GDD_GRACE_TIMEOUT", "1h")))
                 .contains("GDD_GRACE_TIMEOUT of stock is longer than that of gateway");
     }

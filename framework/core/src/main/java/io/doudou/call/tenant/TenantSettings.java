@@ -3,13 +3,14 @@ package io.doudou.call.tenant;
 import io.doudou.call.Attribution;
 import io.doudou.option.Option;
 
-/** The settings of tenants that a database reads too. Users find them in the classes of options. */
+/**
+ * The settings of tenants that a database reads too. {@code AccessOptions} and {@code
+ * ApplicationOptions} describe them.
+ */
 public final class TenantSettings {
 
-    /** {@code AccessOptions.TENANT_CLAIM}. */
     public static final Option<String> CLAIM = Option.text("GDD_LOGIN_TENANT_CLAIM", "");
 
-    /** {@code ApplicationOptions.EVENTS_TENANT}. */
     public static final Option<String> OF_EARLIER_EVENTS =
             Option.text("GDD_EVENTS_TENANT", "")
                     .notSecret()

@@ -13,13 +13,14 @@ import io.doudou.call.once.OnceStore;
 import io.doudou.call.tenant.TenantSettings;
 import io.doudou.data.Bounded;
 import io.doudou.data.Database;
+import io.doudou.data.DatabaseOptions;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
-import io.doudou.data.Housekeeping;
 import io.doudou.data.StatementRefused;
 import io.doudou.data.Transaction;
 import io.doudou.data.Transaction.Isolation;
 import io.doudou.fault.Fault;
+import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
@@ -263,7 +264,9 @@ abstract class OwnTermsContract {
     void theIdsFromBeforeTenantsBelongToTheTenantOfTheSetting() throws Exception {
         inbox.run(event("1"), () -> new byte[0]);
         var settings =
-                Housekeeping.settings(database).with(TenantSettings.OF_EARLIER_EVENTS, "first");
+                Settings.none()
+                        .with(DatabaseOptions.URL, url)
+                        .with(TenantSettings.OF_EARLIER_EVENTS, "first");
         try (var adopted = Database.of(settings);
                 var own = Inbox.of(adopted)) {
             var outcomes = new ArrayList<OnceStore.Outcome>();

@@ -24,7 +24,7 @@ class DroppedStatementsTest {
             %s
                 }
 
-                Query kept(Query query) { return query; }
+                org.jooq.Query kept(org.jooq.Query query) { return query; }
             }
             """;
 

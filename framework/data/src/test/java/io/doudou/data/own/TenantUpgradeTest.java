@@ -6,10 +6,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.call.Tenant;
+import io.doudou.call.tenant.TenantSettings;
 import io.doudou.comparison.Changes;
 import io.doudou.contract.Contract;
 import io.doudou.data.ConstraintViolated;
 import io.doudou.data.Database;
+import io.doudou.data.DatabaseOptions;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
 import io.doudou.data.schema.Catalog;
@@ -19,6 +21,8 @@ import io.doudou.data.schema.Step;
 import io.doudou.data.schema.Tables;
 import io.doudou.data.sql.Jdbc;
 import io.doudou.health.warm.StartCheck;
+import io.doudou.option.Settings;
+import io.doudou.release.ProjectDefaults;
 import io.doudou.testkit.LogLines;
 
 import org.flywaydb.core.Flyway;
@@ -147,6 +151,31 @@ class TenantUpgradeTest {
                     .singleElement()
                     .asString()
                     .contains("gives each row its tenant");
+        }
+    }
+
+    @Test
+    void callersWithTenantsNeedEachTableToSayWhetherItHasThem() throws Exception {
+        var tables =
+                Sources.compile(
+                        false,
+                        Map.of(
+                                "kb.Article", "@Table public record Article(@Id long id) {}",
+                                "kb.Country",
+                                        "@Shared @Table public record Country(@Id long id) {}"));
+        var settings =
+                Settings.none()
+                        .with(DatabaseOptions.URL, Databases.create(Dialect.H2))
+                        .with(TenantSettings.CLAIM, "company");
+        try (var log = new LogLines("io.doudou.data");
+                var database = Database.of(settings);
+                var earlier = Database.of(settings.with(ProjectDefaults.SETTING, "0.5.0"))) {
+            Sources.call(tables.type("kb.CountryDao"), "of", database);
+            Sources.call(tables.type("kb.ArticleDao"), "of", earlier);
+
+            assertThat(log.with("GDD_LOGIN_TENANT_CLAIM")).hasSize(1);
+            assertThatThrownBy(() -> Sources.call(tables.type("kb.ArticleDao"), "of", database))
+                    .hasMessageContainingAll("GDD_LOGIN_TENANT_CLAIM", "kb.Article", "@Shared");
         }
     }
 

@@ -6,17 +6,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.doudou.call.Tenant;
-import io.doudou.call.tenant.TenantSettings;
 import io.doudou.data.Database;
-import io.doudou.data.DatabaseOptions;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
 import io.doudou.data.schema.Tables;
 import io.doudou.data.sql.Jdbc;
-import io.doudou.data.transaction.PostingDao;
 import io.doudou.health.warm.StartCheck;
-import io.doudou.option.Settings;
-import io.doudou.release.ProjectDefaults;
 import io.doudou.testkit.LogLines;
 
 import org.h2.api.Trigger;
@@ -74,24 +69,6 @@ class DetoursTest {
                 assertThatThrownBy(() -> read.accept(fresh)).hasMessageContaining("has tenants");
                 fresh.unchecked(() -> read.accept(fresh));
             }
-        }
-    }
-
-    @Test
-    void callersWithTenantsNeedEachTableToSayWhetherItHasThem() {
-        var settings =
-                Settings.none()
-                        .with(DatabaseOptions.URL, Databases.create(Dialect.H2))
-                        .with(TenantSettings.CLAIM, "company");
-        database = Database.of(settings);
-        var _ = TariffDao.of(database);
-
-        assertThatThrownBy(() -> PostingDao.of(database))
-                .hasMessageContainingAll("GDD_LOGIN_TENANT_CLAIM", "Posting", "@Shared");
-        try (var log = new LogLines("io.doudou.data");
-                var earlier = Database.of(settings.with(ProjectDefaults.SETTING, "0.5.0"))) {
-            var _ = PostingDao.of(earlier);
-            assertThat(log.with("GDD_LOGIN_TENANT_CLAIM")).hasSize(1);
         }
     }
 

@@ -497,7 +497,7 @@ abstract class TenantsContract {
         assertThat(OTHER.call(ofNobody::execute)).isOne();
         for (var query : ofAcme) {
             assertThatThrownBy(() -> OTHER.run(query::execute)).hasMessageContaining("built for");
-            assertThatThrownBy(() -> Tenant.ALL.run(jooq.batch(query)::execute))
+            assertThatThrownBy(() -> Tenant.ALL.run(jooq.batch(List.of(query))::execute))
                     .hasMessageContaining("built for");
         }
         assertThat(ACME.call(jooq.batch(ofAcme)::execute)).containsExactly(0, 0);

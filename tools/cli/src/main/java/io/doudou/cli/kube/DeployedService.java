@@ -113,7 +113,7 @@ public final class DeployedService {
             if (!name.equals(service)
                     && kubectl.workloads().stream().anyMatch(it -> it.name().equals(name))) {
                 terminal.warning(
-                        "%s still runs apart, too; remove it in its folder: %s shutdown"
+                        "%s still runs apart, too; copy the live settings that you have switched there into the profile, and remove it in its folder: %s shutdown"
                                 .formatted(name, environment.command()));
             }
         }
@@ -239,7 +239,17 @@ public final class DeployedService {
 
     private Plan plan(boolean staysDeployed) {
         var history = history(file.objects(), staysDeployed);
-        return new Plan(file.objects(), history, ownership, KeptEdits.AS_BEFORE, kubectl);
+        var plan = new Plan(file.objects(), history, ownership, KeptEdits.AS_BEFORE, kubectl);
+        Environment.at(file.path())
+                .ifPresent(
+                        chosen ->
+                                plan.existing().stream()
+                                        .filter(KubeObject::isWorkload)
+                                        .forEach(
+                                                it ->
+                                                        DeploymentChecks.requireEnvironment(
+                                                                it, chosen, kubectl)));
+        return plan;
     }
 
     /**
@@ -361,6 +371,9 @@ public final class DeployedService {
         var plan =
                 new Plan(history.lastWorking(), history, ownership, KeptEdits.AS_BEFORE, kubectl);
         plan.requireOwn();
+        if (SystemMember.of(plan.wanted()).isPresent()) {
+            Environment.at(file.path()).ifPresent(this::requireProgramsApart);
+        }
         plan.existing().stream()
                 .filter(
                         it ->
@@ -372,6 +385,21 @@ public final class DeployedService {
                                 nameRestoredSettings(
                                         live, live.findIn(plan.wanted()).orElseThrow()));
         return plan;
+    }
+
+    /** A gateway that takes the place of one process has none of its services. */
+    private void requireProgramsApart(Environment environment) {
+        var running = kubectl.workloads().stream().map(KubeObject::name).toList();
+        var missing =
+                environment.programs().stream()
+                        .map(Manifests::serviceName)
+                        .filter(name -> !running.contains(name))
+                        .toList();
+        if (!missing.isEmpty()) {
+            throw new Failure(
+                    "the last revision is the gateway alone, and %s would run nowhere; to split the process, push without --one-process at the root, and deploy"
+                            .formatted(String.join(", ", missing)));
+        }
     }
 
     /** One of them may be a login. */

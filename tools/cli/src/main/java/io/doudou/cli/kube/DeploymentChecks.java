@@ -121,7 +121,7 @@ record DeploymentChecks(
         difference.ifPresent(terminal::warning);
     }
 
-    private static void requireEnvironment(KubeObject live, Environment chosen, Kubectl kubectl) {
+    static void requireEnvironment(KubeObject live, Environment chosen, Kubectl kubectl) {
         var present = live.json().at(Environment.MARK).text();
         if (!present.isEmpty() && !present.equals(chosen.name())) {
             throw new Failure(

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The settings of a program in one environment, checked against the options that it declares. */
 final class FittedSettings {
@@ -53,7 +54,13 @@ final class FittedSettings {
                     settings.shipped().keySet().stream()
                             .filter(it -> !options.names().contains(it))
                             .filter(isOfAnother.negate());
-            this.misspelt = MisspeltSettings.among(unknown.toList(), List.copyOf(options.names()));
+            this.misspelt =
+                    Stream.concat(
+                                    MisspeltSettings.among(
+                                            unknown.toList(), List.copyOf(options.names()))
+                                            .stream(),
+                                    misplaced(options, isOfAnother))
+                            .toList();
             var missing = missing(options);
             var secrets = missing.stream().filter(Predicate.not(this::isPlain)).toList();
             this.unused = unused(options, isOfAnother);
@@ -79,7 +86,9 @@ final class FittedSettings {
         return live;
     }
 
-    /** One sentence for each name that is nearly that of an option. */
+    /**
+     * One sentence for each name that is nearly that of an option, or is that of another program.
+     */
     List<String> misspelt() {
         return misspelt;
     }
@@ -96,6 +105,17 @@ final class FittedSettings {
     PodSettings ofThisMachine() {
         return new PodSettings(
                 environment.home(), Map.of(Settings.ENVIRONMENT.key(), environment.profile()));
+    }
+
+    private Stream<String> misplaced(DeclaredOptions options, Predicate<String> isOfAnother) {
+        var names = options.names();
+        return settings.shipped().keySet().stream()
+                .filter(it -> settings.isChosen(it) && !settings.origin(it).startsWith("../"))
+                .filter(it -> !it.startsWith("GDD_") && !names.contains(it) && isOfAnother.test(it))
+                .map(
+                        it ->
+                                "%s is in the profile of %s, but only another service declares it"
+                                        .formatted(it, Manifests.serviceName(environment.home())));
     }
 
     private List<String> missing(DeclaredOptions options) {

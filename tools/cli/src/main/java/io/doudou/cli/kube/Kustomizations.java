@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The files around a {@link Rendering} that Kustomize reads. Most are written once, for editing.
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 final class Kustomizations {
 
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([a-z-]+)}");
+    private static final Pattern PATCHES = Pattern.compile("(?m)^patches\\w*:(?!\\s*\\[\\s*])");
     private static final String GENERATED = "# Written by \"doudou svc render\"";
 
     private Kustomizations() {}
@@ -45,6 +47,15 @@ final class Kustomizations {
         if (Files.exists(file) && !read(file).contains(text)) {
             throw new Failure(file + " is not from doudou svc render; move it out of the way");
         }
+    }
+
+    /** Whether the team has written a patch for a service in this environment, or in all. */
+    static boolean hasPatches(Environment environment) {
+        return Stream.of(
+                        environment.folder(),
+                        environment.folder().resolveSibling(Environment.COMMON))
+                .map(folder -> folder.resolve(Environment.KUSTOMIZATION))
+                .anyMatch(file -> Files.exists(file) && PATCHES.matcher(read(file)).find());
     }
 
     /** Creates the files for the team's edits that are missing. */

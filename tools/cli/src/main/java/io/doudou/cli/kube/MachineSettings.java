@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -25,6 +26,7 @@ public final class MachineSettings {
 
     private static final String STATIC_FILES = "GDD_GATEWAY_STATIC";
     private static final String KEY_SET = "GDD_LOGIN_KEY_SET";
+    private static final String LOOPBACK = "127\\.0\\.0\\.1|localhost";
     private static final String MANAGE_PORT = "GDD_MANAGE_PORT";
 
     /** Without one of these, a program admits other callers than on the developer's machine. */
@@ -40,7 +42,8 @@ public final class MachineSettings {
             Service built,
             DeployedSystem place,
             Map<String, String> values,
-            boolean hasStaticFiles) {
+            boolean hasStaticFiles,
+            boolean hasOwnKeySet) {
 
         String name() {
             return place.program().name();
@@ -84,7 +87,8 @@ public final class MachineSettings {
                         built,
                         place,
                         values(settings),
-                        !settings.fitted().value(STATIC_FILES).isEmpty());
+                        !settings.fitted().value(STATIC_FILES).isEmpty(),
+                        settings.fitted().isChosen(KEY_SET));
         var mistakes = new ArrayList<>(missing(settings, program));
         settings.leftAtHome().stream()
                 .filter(PROTECTION.asMatchPredicate())
@@ -105,6 +109,7 @@ public final class MachineSettings {
                     "only in .env, so %s does not get: %s"
                             .formatted(program.name(), String.join(", ", settings.leftAtHome())));
         }
+        warnOfUntrustedProxy(program);
         protectManagement(program);
         programs.put(program.name(), program);
     }
@@ -145,6 +150,17 @@ public final class MachineSettings {
         return sentences;
     }
 
+    /** Only a proxy on its machine can reach such a gateway from outside. */
+    private void warnOfUntrustedProxy(Program program) {
+        if (program.isGateway()
+                && program.values().getOrDefault("GDD_HOST", "").matches(LOOPBACK)
+                && !program.has("GDD_HTTP_TRUSTED_PROXIES")) {
+            warnings.add(
+                    "behind a proxy, %s takes all clients for one, so their limits and wrong passwords add up; if the proxy writes X-Forwarded-For, set GDD_HTTP_TRUSTED_PROXIES=127.0.0.1 for it"
+                            .formatted(program.name()));
+        }
+    }
+
     private void protectManagement(Program program) {
         if (hasPages(program) && !hasConsoleLogin(program)) {
             program.values().putIfAbsent("GDD_MANAGE_USER", "admin");
@@ -181,6 +197,9 @@ public final class MachineSettings {
             var name = Manifests.serviceName(home);
             var values = withManagementPort(program, programs.values().stream());
             values.putAll(derived(program));
+            if (!program.hasOwnKeySet()) {
+                values.computeIfPresent(KEY_SET, (_, address) -> atPortOfIssuer(address));
+            }
             if (isGossip(values) && !program.has(PodSettings.GOSSIP_KEY)) {
                 values.put(PodSettings.GOSSIP_KEY, keys.secret("gossip"));
             }
@@ -190,6 +209,20 @@ public final class MachineSettings {
             files.put(name, values);
         }
         return files;
+    }
+
+    /** At the example's port, the issuer of another environment may answer. */
+    private String atPortOfIssuer(String address) {
+        var ports =
+                programs.values().stream()
+                        .filter(it -> it.place().program().has(SystemProgram.Trait.ISSUER))
+                        .map(it -> it.values().getOrDefault("GDD_PORT", "6060"))
+                        .toList();
+        return ports.size() == 1
+                ? address.replaceFirst(
+                        "^(https?://(?:" + LOOPBACK + ")):\\d+",
+                        "$1:" + Matcher.quoteReplacement(ports.getFirst()))
+                : address;
     }
 
     private static boolean isGossip(Map<String, String> values) {

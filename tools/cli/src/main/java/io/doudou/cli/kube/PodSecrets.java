@@ -124,6 +124,11 @@ final class PodSecrets {
         var protections = new Protections(settings, manifest, file);
         protections.require(service, own::has);
         warnOfProtections(protections, own);
+        if (isRendered && manifest.importsSecret() && !own.isForeign()) {
+            var stale = new StaleSecrets(own, kubectl, terminal);
+            stale.checkImported(manifest, pods(ContainerSettings.NO_SECRETS)::text);
+            stale.checkOtherForm(replaced);
+        }
         var changes = new ArrayList<Change>();
         system.map(StoredKeys::changes).ifPresent(changes::addAll);
         if (!own.values().isEmpty() || (own.isNew() && manifest.requiresSecret(service))) {

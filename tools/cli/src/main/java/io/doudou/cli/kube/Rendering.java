@@ -120,6 +120,18 @@ public final class Rendering {
         return new Rendering(this, all, profile);
     }
 
+    /** One sentence for each service whose patches the one process does not get. */
+    public List<String> warningsOfPatches() {
+        return together.stream()
+                .filter(it -> !it.environment.equals(environment))
+                .filter(it -> Kustomizations.hasPatches(it.environment))
+                .map(
+                        it ->
+                                "the patches of %s do not apply to the one process; move their settings into its profile, and the rest into the gateway's patches"
+                                        .formatted(it.folder()))
+                .toList();
+    }
+
     private String folder() {
         return BuiltSystem.nameOf(environment.home());
     }
@@ -189,6 +201,10 @@ public final class Rendering {
             warnings.add(
                     "the Kubernetes files decide %s, not the profile; change it with a patch"
                             .formatted(String.join(", ", ignored)));
+        }
+        if (fitted.shipped().containsKey("JAVA_OPTS")) {
+            warnings.add(
+                    "an image has no start script, so it ignores JAVA_OPTS; use JAVA_TOOL_OPTIONS");
         }
         var identity = SystemOptions.IDENTITY.key();
         if (fitted.shipped().containsKey(identity) || fitted.isFromFile(identity)) {

@@ -30,7 +30,7 @@ public final class EnvironmentFile {
     private static String line(String name, String value) {
         if (value.chars().anyMatch(it -> it != '\t' && Character.isISOControl(it))) {
             throw new Failure(
-                    "%1$s has several lines or a control character; write it in one line, or name a file in %1$s_FILE"
+                    "%1$s has several lines or a control character; write it in one line, or mark its option as secret() and name a file in %1$s_FILE"
                             .formatted(name));
         }
         if (value.matches("[\\w.,:/=+@%-]*")) {
