@@ -91,6 +91,10 @@ record NeighbourClient(
         if (hasTestToken) {
             headers.remove(AUTHORIZATION);
         }
+        // In production the program has a login, whose filter names the tenant.
+        Attribution.of(CallScope.current())
+                .sentTenant()
+                .ifPresent(tenant -> headers.set(Attribution.TENANT_HEADER, tenant.id()));
         var seen =
                 caller.isKnown() && (hasTestToken || !credentials.hasLogin())
                         ? caller

@@ -130,6 +130,45 @@ class MeantRouteTest {
         }
     }
 
+    @Test
+    void aBodyThatItsMethodWouldNotReadIsRefused() {
+        Handler handler =
+                request -> {
+                    ran.add(Input.of(request).form("q").orElse(Scalar.STRING, "all"));
+                    return Response.noContent();
+                };
+        var routes =
+                Routes.of("usersvc", getClass())
+                        .route(
+                                Route.of("Drop", "DELETE", "/users", handler)
+                                        .procedure("Users.Drop", Passing.NAMED))
+                        .route(
+                                Route.of("Mail", "POST", "/users", handler)
+                                        .consuming(MediaType.FORM));
+        applications.add(Local.application(Map.of()).serve(routes));
+        var client = client(applications.getLast().start().address().toString());
+        var json = "{ \"q\": \"ann\"}";
+
+        assertThatThrownBy(
+                        () ->
+                                client.none(
+                                        Call.of("Drop", "DELETE", "/users")
+                                                .content("application/json", json)))
+                .hasMessageContaining("takes no body");
+        assertThatThrownBy(
+                        () ->
+                                client.none(
+                                        Call.of("Mail", "POST", "/users")
+                                                .content(MediaType.FORM.text(), json)))
+                .hasMessageContaining("takes a form");
+        client.none(
+                Call.of("Drop", "DELETE", "/users")
+                        .query("q", Scalar.STRING, "bob")
+                        .content("application/json", "{}"));
+
+        assertThat(ran).containsExactly("bob");
+    }
+
     private static Call user(String name) {
         return Call.of("User", "POST", "/users/{name}")
                 .declared()

@@ -261,8 +261,8 @@ public enum StricterRule {
     TRANSACTIONS_ACROSS_THREADS(
             "0.6.0",
             "at run time: a write of another thread that has the call scope of an open transaction;"
-                + " Uninterruptible joins the transaction; Caller.current() in a parallel stream or"
-                + " a future without an executor"),
+                    + " Uninterruptible joins the transaction; a write or Caller.current() in a"
+                    + " parallel stream or a future without an executor"),
     CLOSED_TENANTS(
             "0.6.0",
             "with tenants: a table without @TenantId or @Shared, a natural key without the tenant,"

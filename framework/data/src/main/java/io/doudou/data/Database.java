@@ -216,6 +216,7 @@ public final class Database implements Resource {
                             List.of(
                                     new InexactColumns(dialect(), statements::reportQuery),
                                     rules.keptStatements()),
+                            statements::reportRule,
                             new RecodedColumns(statements::reportRule),
                             rules);
             jooq = context;

@@ -21,7 +21,7 @@ record JooqExecutors(Transactions transactions, ExecutorProvider usual)
                 && transactions.libraries().refuses(ON_ANOTHER_THREAD)) {
             throw new StatementRefused(ON_ANOTHER_THREAD, null);
         }
-        return usual.provide();
+        return isForStatement() ? LostContext.allowing(usual.provide()) : usual.provide();
     }
 
     /** jOOQ does not say what it will run, and queries and callbacks lose nothing. */

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
@@ -29,18 +30,23 @@ import java.util.function.UnaryOperator;
 record JooqSession(Transactions transactions, @Nullable Session begun, boolean isGuarded)
         implements ConnectionProvider {
 
-    /** The context for the program's SQL. */
+    /**
+     * The context for the program's SQL.
+     *
+     * @param report gets the problem of a value that a conversion would change
+     */
     static DSLContext open(
             Transactions transactions,
             UnaryOperator<RecordMapperProvider> mappers,
             List<ExecuteListener> checks,
+            Consumer<String> report,
             VisitListener... rules) {
         var configuration = configuration(transactions, true, rules);
         configuration.set(mappers.apply(configuration.recordMapperProvider()));
         configuration.setAppending(
                 ExecuteListener.onExecuteStart(JooqSession::noteLoan)
                         .onEnd(JooqSession::requireNotLeftOpen));
-        configuration.set(new OwnConversions(configuration.converterProvider()));
+        configuration.set(new OwnConversions(configuration.converterProvider(), report));
         checks.forEach(configuration::setAppending);
         var tenants = transactions.connections().tenants();
         configuration.setAppending(LazyQueries.check(tenants));

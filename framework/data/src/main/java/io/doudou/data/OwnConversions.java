@@ -6,16 +6,32 @@ import org.jooq.exception.MappingException;
 import org.jspecify.annotations.Nullable;
 
 import java.lang.invoke.MethodType;
+import java.math.BigDecimal;
+import java.math.BigInteger;
 import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Converts a program's own types for {@code fetchInto(Long.class)} and its like. jOOQ would give
- * null, zero or their {@code toString}.
+ * null, zero or their {@code toString}. It would also cut a number that does not fit.
  */
-record OwnConversions(ConverterProvider others) implements ConverterProvider {
+record OwnConversions(ConverterProvider others, Consumer<String> report)
+        implements ConverterProvider {
+
+    private static final Set<Class<?>> WHOLE =
+            Set.of(Byte.class, Short.class, Integer.class, Long.class, BigInteger.class);
+
     @Override
     @SuppressWarnings("NullAway") // jOOQ's converters may give null.
     public <T, U> @Nullable Converter<T, U> provide(Class<T> from, Class<U> to) {
+        var boxed = MethodType.methodType(to).wrap().returnType();
+        if (from != boxed
+                && WHOLE.contains(boxed)
+                && isKnown(from)
+                && Number.class.isAssignableFrom(from)) {
+            return exact(from, to);
+        }
         if (isKnown(from)
                 || to.isAssignableFrom(from)
                 || !to.getPackageName().startsWith("java.")) {
@@ -28,7 +44,6 @@ record OwnConversions(ConverterProvider others) implements ConverterProvider {
                     value -> converted(value == null ? null : PlainValues.component(value), to));
         }
         var usual = others.provide(from, to);
-        var boxed = MethodType.methodType(to).wrap().returnType();
         if (usual == null || !Number.class.isAssignableFrom(boxed)) {
             return usual;
         }
@@ -45,6 +60,32 @@ record OwnConversions(ConverterProvider others) implements ConverterProvider {
                     }
                     return usual.from(value);
                 });
+    }
+
+    @SuppressWarnings("NullAway") // jOOQ's converters may give null.
+    private <T, U> Converter<T, U> exact(Class<T> from, Class<U> to) {
+        var usual = Objects.requireNonNull(others.provide(from, to));
+        return Converter.from(
+                from,
+                to,
+                value -> {
+                    U whole = usual.from(value);
+                    if (value != null && !isSameNumber(value, whole)) {
+                        report.accept(
+                                "a number of the result does not fit the type %s: fetch it as %s, or round it in the query"
+                                        .formatted(to.getSimpleName(), from.getSimpleName()));
+                    }
+                    return whole;
+                });
+    }
+
+    private static boolean isSameNumber(Object one, @Nullable Object other) {
+        try {
+            return new BigDecimal(one.toString()).compareTo(new BigDecimal(String.valueOf(other)))
+                    == 0;
+        } catch (NumberFormatException notFinite) {
+            return false;
+        }
     }
 
     private static boolean isKnown(Class<?> type) {

@@ -65,7 +65,10 @@ final class RowInserts<R, K> {
             return Optional.of(table.statements().atomically(() -> insert(row)));
         } catch (ConstraintViolated violated) {
             if (violated.rule() != ConstraintViolated.Rule.UNIQUE
-                    || table.statements().connections().tenants().isOpenIndex(violated.constraint())
+                    || table.statements()
+                            .connections()
+                            .tenants()
+                            .isOpenIndex(sql.name(), violated.constraint())
                     || isOfAnotherTenant(row)) {
                 throw violated;
             }

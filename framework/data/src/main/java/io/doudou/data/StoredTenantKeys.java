@@ -63,12 +63,8 @@ record StoredTenantKeys(RecordTable<?> table, Dialect dialect) {
                 .toList();
     }
 
-    /** A declared key that the table still has without its tenant gets the other warning. */
-    private boolean covers(Set<String> index, Set<String> key) {
-        var rest = new HashSet<>(key);
-        return rest.remove(tenant())
-                ? index.equals(rest)
-                : key.stream().allMatch(column -> mentions(index, column));
+    private static boolean covers(Set<String> index, Set<String> key) {
+        return key.stream().allMatch(column -> mentions(index, column));
     }
 
     /** A part of an index may be an expression, such as {@code lower(email)}. */

@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import io.doudou.call.Attribution;
 import io.doudou.call.Tenant;
 import io.doudou.data.Column.Trait;
 
@@ -73,6 +74,10 @@ record TenantColumn(String table, Column<?> column, int index) {
             throw new IllegalStateException(
                     "across all tenants, a row of %s must name its tenant in %s: set it, or write it with Tenant.of(id).run(...)"
                             .formatted(table, column.name()));
+        }
+        if (current == null
+                && Attribution.tenantIn(String.valueOf(column.plain(given))).isEmpty()) {
+            throw new ValueRefused(column.name(), "must be the id of a tenant");
         }
         if (current != null && !isAbsent && !isSame(current, given)) {
             throw new ValueRefused(column.name(), "must be empty or the current tenant");

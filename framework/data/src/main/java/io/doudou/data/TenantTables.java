@@ -43,6 +43,7 @@ final class TenantTables implements TenantCaches {
     private final AtomicInteger changes = new AtomicInteger();
     private final Set<String> cached = ConcurrentHashMap.newKeySet();
     private final Set<String> openIndexes = ConcurrentHashMap.newKeySet();
+    private final Set<String> tablesWithOpenIndex = ConcurrentHashMap.newKeySet();
     private final UndeclaredTables undeclared = new UndeclaredTables();
     private final DeclaredTenants declared;
     private final Dialect dialect;
@@ -81,11 +82,18 @@ final class TenantTables implements TenantCaches {
                 "the unique index %s of %s lacks the tenant, so one tenant can block the rows of another: add the tenant's column to it"
                         .formatted(index, table));
         openIndexes.add(index.toLowerCase(Locale.ROOT));
+        tablesWithOpenIndex.add(TenantExposure.bare(table));
     }
 
-    /** Whether a duplicate in this index may be the row of another tenant, and must be told. */
-    boolean isOpenIndex(String index) {
-        return isStrict && openIndexes.contains(index.toLowerCase(Locale.ROOT));
+    /**
+     * Whether a duplicate in this index may be the row of another tenant, and must be told. SQLite
+     * does not name the index, so there each of its table counts.
+     */
+    boolean isOpenIndex(String table, String index) {
+        return isStrict
+                && (dialect == Dialect.SQLITE
+                        ? tablesWithOpenIndex.contains(TenantExposure.bare(table))
+                        : openIndexes.contains(index.toLowerCase(Locale.ROOT)));
     }
 
     /** Notes the DAO of a record without tenants. In {@link #unchecked}, it counts as shared. */

@@ -1,10 +1,8 @@
 package io.doudou.data;
 
-import io.doudou.call.CallScope;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
 import io.doudou.work.Cancellation;
-import io.doudou.work.Work;
 
 import org.jspecify.annotations.Nullable;
 
@@ -16,24 +14,21 @@ import java.util.Random;
 /** Decides whether work begins a transaction or joins that of its thread. Thread-safe. */
 final class Transactions {
 
-    /** No refusal, because nothing tells such a task from one that was started outside of any. */
-    private static final String LOST_CONTEXT =
-            "this write runs in a parallel stream, or in a future without an executor, so it has no"
-                    + " caller, and stays if the transaction that started it is rolled back: write"
-                    + " on the handler's thread, or give the task to Parallel.executor()";
-
     private final Connections connections;
     private final Libraries libraries;
     private final CurrentSession sessions;
+    private final LostContext lostContext;
     private final Random jitter = new Random();
 
     Transactions(Connections connections, Libraries libraries, Settings settings) {
         this.connections = connections;
         this.libraries = libraries;
+        boolean isStrict = StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(settings);
+        this.lostContext = new LostContext(connections, isStrict);
         this.sessions =
                 new CurrentSession(
                         libraries,
-                        StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(settings),
+                        isStrict,
                         new EarlyEvents(
                                 connections, StricterRule.CONSISTENT_EVENTS.binds(settings)));
     }
@@ -113,25 +108,16 @@ final class Transactions {
                     });
         }
         if (SoleTransaction.isOutside(this)) {
-            return warningOfWrites(SoleTransaction.OTHER_DATABASE);
+            return connections.connect(this::warnOfWrite);
         }
-        return hasLostContext() ? warningOfWrites(LOST_CONTEXT) : connections.connect();
+        return LostContext.isCurrent() ? connections.connect(lostContext) : connections.connect();
     }
 
-    private static boolean hasLostContext() {
-        return Work.isOnCommonPool()
-                && CallScope.current().requestId().isEmpty()
-                && !CallScope.current().hasCaller();
-    }
-
-    private Connection warningOfWrites(String warning) {
-        return connections.connect(
-                execution -> {
-                    if (ReadOnlyCheck.writes(execution.sql(), connections.dialect())) {
-                        connections.callSiteWarnings().warn(warning);
-                    }
-                    return _ -> {};
-                });
+    private StatementListener.Run warnOfWrite(StatementListener.Execution execution) {
+        if (ReadOnlyCheck.writes(execution.sql(), connections.dialect())) {
+            connections.callSiteWarnings().warn(SoleTransaction.OTHER_DATABASE);
+        }
+        return _ -> {};
     }
 
     private boolean isInHiddenTransaction() {

@@ -39,6 +39,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.System.Logger.Level;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -649,10 +650,20 @@ public final class Input {
         if (form == null) {
             form =
                     request.body() instanceof Body.Bytes bytes
-                            ? ContentCharset.decodeForm(contentType(), bytes.content())
+                            ? decodeForm(bytes.content())
                             : QueryParameters.NONE;
         }
         return form;
+    }
+
+    /** curl labels any body as a form. JSON would be one unknown field, and all others absent. */
+    private QueryParameters decodeForm(byte[] body) {
+        var start = new String(body, 0, Math.min(body.length, 32), StandardCharsets.ISO_8859_1);
+        if (start.startsWith("{") && start.substring(1).stripLeading().startsWith("\"")) {
+            throw new Fault(
+                    400, "body.malformed", "The body is JSON, but this method takes a form.");
+        }
+        return ContentCharset.decodeForm(contentType(), body);
     }
 
     /** The values of one parameter in one part of the request, such as the query. */

@@ -97,6 +97,23 @@ public final class RedisBroker implements Broker {
         this.upkeep = new SubscriptionUpkeep(subscriptions.open(), takeover, ticker, workers);
         this.abandoned = new AbandonedQueues(redis, this::stream, takeover, ticker, workers);
         this.eviction = new EvictionCheck(redis, takeover, ticker, workers);
+        warnOfSharedTopics(settings);
+    }
+
+    /**
+     * Another key separates the nodes of two environments, which would still share their queues.
+     */
+    private static void warnOfSharedTopics(Settings settings) {
+        if (!settings.get(RedisOptions.KEY).equals(Settings.none().get(RedisOptions.KEY))
+                && !settings.has(RedisOptions.DATABASE)) {
+            System.getLogger(RedisBroker.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "GDD_REDIS_KEY does not separate topics, so another environment on this"
+                                + " server takes a share of the events: give each its own"
+                                + " GDD_REDIS_DATABASE; set it to 0 if the names of its topics are"
+                                + " its own");
+        }
     }
 
     private static Map<String, String> foreignKeys(String pairs) {

@@ -203,6 +203,18 @@ class BrokerOutageTest {
     }
 
     @Test
+    void aKeyThatMayBeMeantToSeparateTopicsIsNamed() {
+        var staging = server.settings().with(RedisOptions.KEY, "staging");
+        try (var log = new LogLines(RedisBroker.class)) {
+            broker(staging.with(RedisOptions.DATABASE, 0), 1).close();
+            assertThat(log.with("does not separate topics")).isEmpty();
+
+            broker(staging, 2).close();
+            assertThat(log.with("does not separate topics")).hasSize(1);
+        }
+    }
+
+    @Test
     void anAbandonedQueueKeepsItsLimit() throws Exception {
         try (var here = broker(server.settings().with(RedisOptions.KEPT, 100), 1);
                 var log = new LogLines(RedisBroker.class)) {

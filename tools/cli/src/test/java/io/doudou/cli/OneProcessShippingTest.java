@@ -118,6 +118,10 @@ class OneProcessShippingTest {
         var depot = original.copyTo(folder);
         depot.succeeds("", "", "add users");
         depot.append("accounts/.env.prod", "GDD_PORT=7064");
+        depot.push("prod", "accounts", "first");
+        assertThat(depot.read("accounts/deploy/prod/rendered.yaml"))
+                .as("the pods need a key, although the profile has none yet")
+                .containsPattern("key: \"?GDD_LOGIN_SIGNING_KEYS");
 
         assertThat(depot.succeeds("prod", "", "svc settings"))
                 .contains("takes all clients for one");

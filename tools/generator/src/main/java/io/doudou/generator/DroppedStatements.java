@@ -42,6 +42,15 @@ final class DroppedStatements extends BodyScanner {
     public @Nullable Void visitExpressionStatement(
             ExpressionStatementTree tree, @Nullable Void unused) {
         check(tree.getExpression());
+        if (tree.getExpression() instanceof MethodInvocationTree call && runsItsLambda(call)) {
+            // Its result is that of its lambda.
+            for (var argument : call.getArguments()) {
+                if (argument instanceof LambdaExpressionTree work
+                        && !returnsNothing(trees.getTypeMirror(pathOf(work)))) {
+                    check(work.getBody());
+                }
+            }
+        }
         return super.visitExpressionStatement(tree, null);
     }
 
@@ -58,6 +67,16 @@ final class DroppedStatements extends BodyScanner {
         if (isNewStatement(dropped) && canRun(trees.getTypeMirror(pathOf(dropped)))) {
             report(isError, PROBLEM, dropped);
         }
+    }
+
+    /** Such as {@code database.transaction} or {@code tenant.call}. */
+    private boolean runsItsLambda(MethodInvocationTree call) {
+        var method = trees.getElement(pathOf(call));
+        return method != null
+                && method.getEnclosingElement() instanceof TypeElement type
+                && type.getQualifiedName()
+                        .toString()
+                        .matches("io\\.doudou\\.(data\\.Database|call\\.\\w+)");
     }
 
     /** A chain that begins at a variable changes a statement that may run later. */

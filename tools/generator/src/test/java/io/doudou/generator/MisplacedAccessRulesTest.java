@@ -49,6 +49,28 @@ class MisplacedAccessRulesTest {
     }
 
     @Test
+    void aMethodThatIsDeclaredAgainDoesNotLoseTheRuleOfItsInterfaceUnseen() throws IOException {
+        var source =
+                Files.writeString(
+                        folder.resolve("Staff.java"),
+                        """
+                        package staff;
+                        import jakarta.annotation.security.*;
+                        @RolesAllowed("admin") interface Base { int getA(); int getB(); int getC(); }
+                        interface Middle extends Base {}
+                        @io.doudou.service.Service public interface Staff extends Middle {
+                            @Override int getB();
+                            @Override @PermitAll int getC();
+                        }
+                        """);
+
+        assertThat(Compilation.of(Compilation.Compiler.JAVAC, List.of(source), folder).problems())
+                .singleElement()
+                .asString()
+                .contains("getB", "the access rule of Base does not hold");
+    }
+
+    @Test
     void anAnnotationThatIsNotOnTheClassPathIsAnOrdinaryError() throws IOException {
         var source =
                 Files.writeString(

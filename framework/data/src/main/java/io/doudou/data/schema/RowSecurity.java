@@ -42,6 +42,11 @@ record RowSecurity(Catalog catalog, boolean allowDrop) {
         var tenant = table.tenant();
         if (tenant.isPresent()
                 && policies.stream().noneMatch(it -> it.name().equals(LIMIT) && it.isForced())) {
+            if (stored.isPresent() && hasRowsOfNobody(stored.get(), tenant.get().name())) {
+                draft.refuse(
+                        "%s has rows whose %s is null, which row security would hide from everyone: give them their tenant first"
+                                .formatted(table.name(), tenant.get().name()));
+            }
             // Ours would widen the permissive policies that a team had before it had tenants.
             boolean permits =
                     policies.stream().anyMatch(it -> it.name().equals(POLICY))
@@ -78,6 +83,18 @@ record RowSecurity(Catalog catalog, boolean allowDrop) {
         sql.addAll(change.change().sql());
         sql.addAll(guard(table, tenant, permits).change().sql());
         return Step.of(change.change().words(), sql);
+    }
+
+    private boolean hasRowsOfNobody(String table, String column) throws SQLException {
+        var name = catalog.quoted(table);
+        var nullable =
+                "select 1 from pg_attribute where attrelid = to_regclass(?) and attname = ? and not"
+                        + " attnotnull";
+        var rows =
+                "select 1 from %s where %s is null limit 1"
+                        .formatted(name, catalog.dialect().quoted(column));
+        return !catalog.query(nullable, _ -> true, name, column).isEmpty()
+                && !catalog.inTransaction(() -> catalog.query(rows, _ -> true)).isEmpty();
     }
 
     private record Policy(String name, boolean isPermissive, boolean isForced) {

@@ -37,7 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** What other threads may do beside a transaction. */
@@ -65,18 +64,33 @@ class TransactionThreadsTest {
     }
 
     @Test
-    void aWriteOnTheCommonPoolWithoutAContextIsReported() {
+    void aWriteOnTheCommonPoolNeedsAContext() {
         open("0.6.0");
-        var pool = ForkJoinPool.commonPool();
+        Runnable delete = () -> database.transaction(() -> postings.delete(1L));
 
         try (var log = new LogLines(Database.class)) {
-            Bounded.joined(runAsync(() -> postings.get(1L), pool));
+            Bounded.joined(runAsync(() -> postings.get(1L)));
             Caller.PROGRAM.run(() -> Way.OWN_POOL.run(this::write));
             assertThat(log.with("parallel stream")).isEmpty();
 
-            Bounded.joined(runAsync(() -> database.transaction(() -> postings.delete(1L)), pool));
-            assertThat(log.with("give the task to Parallel.executor()")).hasSize(1);
+            assertThatThrownBy(() -> Bounded.joined(runAsync(delete)))
+                    .hasStackTraceContaining("give the task to Parallel.executor()");
+            assertThat(log.with("parallel stream")).hasSize(1);
         }
+        assertThat(postings.countAll()).isOne();
+        Bounded.joined(runAsync(() -> Caller.PROGRAM.run(delete)));
+        assertThat(postings.countAll()).isZero();
+    }
+
+    @Test
+    void earlierDefaultsLetTheCommonPoolWriteWithAWarning() {
+        open("0.5.0");
+
+        try (var log = new LogLines(Database.class)) {
+            Bounded.joined(runAsync(this::write));
+            assertThat(log.with("parallel stream")).hasSize(1);
+        }
+        assertThat(postings.countAll()).isOne();
     }
 
     @ParameterizedTest

@@ -437,6 +437,21 @@ abstract class CalculationsContract {
         }
     }
 
+    @Test
+    void aSingleValueIsNotCutToFitItsClass() {
+        var jooq = database.jooq();
+        var fraction = DSL.inline(new BigDecimal("9.99"));
+
+        assertThatThrownBy(() -> jooq.select(fraction).fetchOneInto(Long.class))
+                .hasStackTraceContaining("does not fit the type Long");
+        assertThatThrownBy(() -> jooq.select(DSL.inline(9_000_000_000L)).fetchOne(0, int.class))
+                .hasStackTraceContaining("does not fit the type int");
+        assertThat(jooq.select(DSL.round(fraction)).fetchOne(0, int.class)).isEqualTo(10);
+        try (var earlier = Databases.withDefaults("0.5.0", url)) {
+            assertThat(earlier.jooq().select(fraction).fetchOneInto(Long.class)).isEqualTo(9);
+        }
+    }
+
     private TicketDao tickets() {
         Tables.update(database, Ticket.class);
         var tickets = TicketDao.of(database);

@@ -40,10 +40,11 @@ class DroppedStatementsTest {
                         "database.jooq().selectFrom(ROOM).forUpdate();",
                         "database.jooq().batch(\"delete from room\", \"delete from desk\");",
                         "ids.forEach(id -> %s);".formatted(UPDATE),
+                        "database.transaction(() -> %s);".formatted(UPDATE),
                         "database.transaction(() -> { %s; });".formatted(UPDATE));
 
         assertThat(problems)
-                .hasSize(6)
+                .hasSize(7)
                 .doesNotHaveDuplicates()
                 .allMatch(it -> it.matches("ERROR Desk.java:\\d+ .* never runs: .*execute.*"));
     }

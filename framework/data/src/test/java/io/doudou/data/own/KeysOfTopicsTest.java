@@ -2,6 +2,7 @@ package io.doudou.data.own;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -44,6 +45,7 @@ class KeysOfTopicsTest {
     @CsvSource({
         "0.6.0, bookingId, bookings, refunds, ERROR",
         "0.6.0, id, booking.made, booking.cancelled, ERROR",
+        "0.6.0, sku, product.made, product.deleted, ERROR",
         "0.5.0, bookingId, bookings, refunds, WARNING"
     })
     void oneReceiverOfTwoTopicsAboutOneThingIsReportedWithoutAKeyToo(
@@ -51,7 +53,7 @@ class KeysOfTopicsTest {
         assertThat(subscribe(defaults, id, first, second, "of(billing)"))
                 .singleElement()
                 .asString()
-                .contains(kind + " Billing.java", "cancelled can overtake booked of the same " + id)
+                .contains(kind + " Billing.java", "cancelled can overtake booked")
                 .contains("onBooked(...).and(onCancelled(...))");
     }
 
@@ -61,11 +63,38 @@ class KeysOfTopicsTest {
                 + " onBooked(billing::booked).and(EventsTopics.onCancelled(billing::cancelled))",
         "bookingId, bookings, bookings, of(billing)",
         "id, users, products, of(billing)",
-        "eventId, booking.made, booking.cancelled, of(billing)"
+        "eventId, booking.made, booking.seen, of(billing)"
     })
     void oneTopicUnrelatedEventsAndReceiversOfTheirOwnAreRight(
             String id, String first, String second, String subscription) {
         assertThat(subscribe("0.6.0", id, first, second, subscription)).isEmpty();
+    }
+
+    @Test
+    void anEventThatHasTheThingItselfIsAboutItsId() {
+        var events =
+                """
+                public interface Events {
+                    record Product(long id) {}
+                    record Added(Product product) {}
+                    record Sold(long productId) {}
+
+                    @Topic("additions") void added(Added event);
+                    @Topic("sales") void sold(Sold event);
+
+                    static Object listen(Events receiver) { return EventsTopics.of(receiver); }
+                }
+                """;
+
+        assertThat(
+                        Sources.compile(
+                                        false,
+                                        Map.of("shop.Events", events),
+                                        "-Adoudou.defaults=0.6.0")
+                                .problems())
+                .singleElement()
+                .asString()
+                .contains("sold can overtake added of the same productId");
     }
 
     private static List<String> subscribe(

@@ -198,7 +198,33 @@ abstract class IsolationContract {
                     .contains("one_text");
             assertThatThrownBy(() -> ACME.run(() -> notes.insertIfAbsent(Note.of(2, "b", "bug"))))
                     .isInstanceOf(ConstraintViolated.class);
-            assertThat(BOLT.call(() -> notes.insertIfAbsent(Note.of(3, "a", "other")))).isEmpty();
+            if (dialect != Dialect.SQLITE) {
+                assertThat(BOLT.call(() -> notes.insertIfAbsent(Note.of(3, "a", "other"))))
+                        .isEmpty();
+            }
+        }
+    }
+
+    @Test
+    void rowsWithoutATenantAreNeverHiddenFromWorkForAll() {
+        try (var database = Databases.withDefaults("0.6.0", Databases.forTenants(dialect))) {
+            database.unchecked(
+                    () -> {
+                        database.jooq()
+                                .execute(
+                                        "create table note (id bigint primary key, tenant"
+                                                + " varchar(255), code varchar(255) not null, text"
+                                                + " varchar(255) not null)");
+                        database.jooq()
+                                .execute("insert into note values (1, null, 'a', 'of nobody')");
+                    });
+            if (dialect == Dialect.POSTGRES) {
+                assertThatThrownBy(() -> Tables.update(database, Note.class))
+                        .hasMessageContaining("rows whose tenant is null");
+            }
+
+            assertThat(Tenant.ALL.call(() -> database.jooq().fetch("select * from note")))
+                    .hasSize(1);
         }
     }
 

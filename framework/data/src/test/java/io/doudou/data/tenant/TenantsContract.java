@@ -554,6 +554,16 @@ abstract class TenantsContract {
     }
 
     @Test
+    void workForAllTenantsStoresNoRowThatNoTenantCouldRead() {
+        for (var id : List.of("M\u00fcller GmbH", Tenant.ALL.id())) {
+            var note = new Note(1, id, "a", "lost", null, null);
+
+            assertThatThrownBy(() -> Tenant.ALL.run(() -> notes.insert(note)))
+                    .hasMessageContaining("must be the id of a tenant");
+        }
+    }
+
+    @Test
     void aKeyOfAnotherTenantDoesNotCountAsPresent() {
         OTHER.run(() -> notes.insert(Note.of(1, "a", "foreign")));
         ACME.run(

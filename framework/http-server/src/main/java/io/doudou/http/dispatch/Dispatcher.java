@@ -282,6 +282,18 @@ public class Dispatcher {
                         .orElse(found);
     }
 
+    /**
+     * Checks a request whose body is more than an empty object.
+     *
+     * @throws Fault 400 if its method would run without that body
+     */
+    public void checkBody(Route route) {
+        var refusal = strayValues.ofBody(route);
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
+    }
+
     StrayValues strayValues() {
         return strayValues;
     }

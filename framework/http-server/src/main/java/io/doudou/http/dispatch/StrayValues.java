@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Refuses a request whose path variable has a value that leads to another route. With an empty one,
- * {@code DELETE /orders/{id}} would run {@code DELETE /orders}. Thread-safe once filled.
+ * Refuses a request whose values would not reach its method. With an empty path variable, {@code
+ * DELETE /orders/{id}} would run {@code DELETE /orders}. Thread-safe once filled.
  */
 final class StrayValues {
 
@@ -71,6 +71,17 @@ final class StrayValues {
         return refusal(
                 "The last path variable of %s %s is empty: give it a value, or leave out the slash."
                         .formatted(route.method(), route.path()));
+    }
+
+    /** The refusal of a body that would be dropped, although it may have the values of a filter. */
+    Optional<Fault> ofBody(Route route) {
+        return route.method().equals("DELETE")
+                        && route.consumes().isEmpty()
+                        && route.procedure().isPresent()
+                ? refusal(
+                        "DELETE %s takes no body: send its values in the query."
+                                .formatted(route.path()))
+                : Optional.empty();
     }
 
     private Optional<Fault> refusal(String detail) {

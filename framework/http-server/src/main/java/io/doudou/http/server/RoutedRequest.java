@@ -78,6 +78,9 @@ final class RoutedRequest {
         } else {
             found = parts.dispatcher().find(head.method(), target, headers);
             Negotiation.check(endpoint().route(), headers, head.hasBody());
+            if (head.bodyBytes() > "{}".length()) {
+                parts.dispatcher().checkBody(endpoint().route());
+            }
         }
     }
 

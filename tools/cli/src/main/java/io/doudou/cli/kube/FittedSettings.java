@@ -4,6 +4,7 @@ import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Service;
 import io.doudou.option.MisspeltSettings;
 import io.doudou.option.Settings;
+import io.doudou.wiring.SystemProgram;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -119,7 +120,10 @@ final class FittedSettings {
     }
 
     private List<String> missing(DeclaredOptions options) {
-        return options.required().stream()
+        var signing =
+                system.filter(it -> it.program().has(SystemProgram.Trait.ISSUER))
+                        .map(_ -> SIGNING_KEYS);
+        return Stream.concat(options.required().stream(), signing.stream())
                 .filter(key -> options.spellings(key).stream().allMatch(settings::isUnusable))
                 .toList();
     }

@@ -47,8 +47,10 @@ record StaleSecrets(Change own, Kubectl kubectl, Terminal terminal) {
 
     private String deletion(List<String> keys) {
         var nulls = keys.stream().map(key -> "\"" + key + "\":null").toList();
-        return "kubectl patch secret %s -p '{\"data\":{%s}}'"
-                .formatted(own.name(), String.join(",", nulls));
+        var target = kubectl.target();
+        return "kubectl --context %s -n %s patch secret %s -p '{\"data\":{%s}}'"
+                .formatted(
+                        target.context(), target.namespace(), own.name(), String.join(",", nulls));
     }
 
     /**

@@ -1,12 +1,15 @@
 package io.doudou.generator.read;
 
 import io.doudou.generator.model.AccessRule;
+import io.doudou.release.StricterRule;
 
 import java.util.List;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.util.ElementFilter;
 
 /**
  * Reads the access rule of a method from its security annotations: on the method, otherwise on the
@@ -46,6 +49,41 @@ final class AccessRuleReader {
     AccessRule read(ExecutableElement method, TypeElement service, Site here) {
         apply(method, context.ledger());
         apply(declaring(method, service), context.ledger());
+        var rule = effective(method, service, here);
+        if (!hasRule(method) && declaring(method, service) instanceof TypeElement owner) {
+            checkOverridden(method, owner, rule, here);
+        }
+        return rule;
+    }
+
+    /** A method that is declared again leaves the interface whose rule it had. */
+    private void checkOverridden(
+            ExecutableElement method, TypeElement type, AccessRule rule, Site here) {
+        for (var parent : type.getInterfaces()) {
+            var base = (TypeElement) ((DeclaredType) parent).asElement();
+            if (!overridesIn(base, method)) {
+                checkOverridden(method, base, rule, here);
+            } else if (hasRule(base) && isLost(read(base, here), rule)) {
+                context.report(
+                        StricterRule.CLOSED_BY_DEFAULT,
+                        here,
+                        "the access rule of %s does not hold for a method that is declared again: write its rule on this method"
+                                .formatted(base.getSimpleName()));
+            }
+        }
+    }
+
+    private static boolean isLost(AccessRule lost, AccessRule rule) {
+        return lost.kind() != AccessRule.Kind.ANYONE && !lost.equals(rule);
+    }
+
+    private boolean overridesIn(TypeElement base, ExecutableElement method) {
+        var owner = (TypeElement) method.getEnclosingElement();
+        return ElementFilter.methodsIn(base.getEnclosedElements()).stream()
+                .anyMatch(it -> context.elements().overrides(method, it, owner));
+    }
+
+    private AccessRule effective(ExecutableElement method, TypeElement service, Site here) {
         for (var element : List.<Element>of(method, declaring(method, service), service)) {
             var rule = read(element, here);
             if (rule.kind() != AccessRule.Kind.UNSAID) {

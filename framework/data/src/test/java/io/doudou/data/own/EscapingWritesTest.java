@@ -1,0 +1,87 @@
+package io.doudou.data.own;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+
+/** The compiler names a write that a transaction gives to a thread of the program's own. */
+class EscapingWritesTest {
+
+    private static final String DESK =
+            """
+            import io.doudou.data.*;
+            import java.util.concurrent.*;
+
+            abstract class Desk {
+                abstract Dao<?, Long> rooms();
+
+                void book(Database database, ExecutorService pool, Bookings events) {
+            %s
+                }
+
+                void free() { if (!rooms().delete(1L)) { free(); } }
+
+                void later(ExecutorService pool) { pool.execute(this::free); }
+            }
+            """;
+
+    private static final String BOOKINGS =
+            "public interface Bookings { record Booked(long id) {} @Topic(\"booked\") void"
+                    + " booked(Booked event); }";
+
+    @Test
+    void eachWayToAnotherThreadIsAnError() {
+        var problems =
+                compile(
+                        "0.6.0",
+                        inTransaction("pool.submit(() -> rooms().delete(1L));"),
+                        inTransaction("CompletableFuture.runAsync(this::free, pool).join();"),
+                        inTransaction("new Thread(() -> free()).start();"),
+                        inTransaction("Thread.ofVirtual().start(() -> events.booked(null));"),
+                        inTransaction("later(pool);"));
+
+        assertThat(problems)
+                .hasSize(5)
+                .allMatch(
+                        it ->
+                                it.matches(
+                                        "ERROR Desk.java:\\d+ this task writes on another"
+                                                + " thread.*"));
+    }
+
+    @Test
+    void earlierDefaultsWarn() {
+        assertThat(compile("0.5.0", inTransaction("pool.execute(this::free);")))
+                .singleElement()
+                .asString()
+                .startsWith("WARNING");
+    }
+
+    @Test
+    void aReadAndAWriteAfterOrOutsideTheTransactionAreRight() {
+        assertThat(
+                        compile(
+                                "0.6.0",
+                                inTransaction("free(); pool.submit(() -> rooms().get(1L));"),
+                                inTransaction("database.afterCommit(() -> later(pool));"),
+                                "pool.execute(() -> database.transaction(() -> { free(); }));"))
+                .isEmpty();
+    }
+
+    private static String inTransaction(String code) {
+        return "database.transaction(() -> { %s });".formatted(code);
+    }
+
+    private static List<String> compile(String defaults, String... lines) {
+        var files =
+                Map.of(
+                        "desk.Desk",
+                        DESK.formatted(String.join("\n", lines)),
+                        "desk.Bookings",
+                        BOOKINGS);
+        return Sources.compile(false, files, "-Adoudou.defaults=" + defaults).problems();
+    }
+}

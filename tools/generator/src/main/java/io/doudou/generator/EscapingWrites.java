@@ -1,0 +1,165 @@
+package io.doudou.generator;
+
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.ExpressionTree;
+import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.NewClassTree;
+import com.sun.source.tree.Tree;
+import com.sun.source.util.TreePath;
+import com.sun.source.util.TreePathScanner;
+
+import org.jspecify.annotations.Nullable;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Queue;
+import java.util.Set;
+import java.util.regex.Pattern;
+
+import javax.annotation.processing.ProcessingEnvironment;
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.TypeElement;
+
+/**
+ * Reports a task that a transaction gives to another thread, and that writes. At run time, nothing
+ * shows a thread of the program's own. This sees what one class says: the lambda of {@code
+ * database.transaction}, and the methods of the class that it calls.
+ */
+final class EscapingWrites extends BodyScanner {
+
+    private static final String PROBLEM =
+            "this task writes on another thread, so a rollback of its transaction would not undo"
+                    + " it: let it return its result, or start it in database.afterCommit";
+
+    private static final String DATABASE = "io.doudou.data.Database.";
+
+    private static final Pattern STARTS_TASK =
+            Pattern.compile(
+                    "java\\.util\\.concurrent\\.(\\w*Executor\\w*\\.(execute|submit)"
+                        + "|CompletableFuture\\.(run|supply)Async)"
+                        + "|java\\.lang\\.Thread\\.(<init>|startVirtualThread|Builder\\.start)");
+
+    private static final Pattern WRITES =
+            Pattern.compile("io\\.doudou\\.data\\.Dao\\.(insert|updat|upsert|delete)\\w*");
+
+    private final boolean isError;
+
+    EscapingWrites(ProcessingEnvironment environment, boolean isError) {
+        super(environment);
+        this.isError = isError;
+    }
+
+    @Override
+    public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
+        if (nameOf(getCurrentPath()).equals(DATABASE + "transaction")) {
+            for (var each : callsIn(getCurrentPath())) {
+                if (STARTS_TASK.matcher(nameOf(each)).matches()
+                        && tasksOf(each).stream()
+                                .flatMap(it -> callsIn(it).stream())
+                                .anyMatch(this::writes)) {
+                    report(isError, PROBLEM, each.getLeaf());
+                }
+            }
+            return null;
+        }
+        return super.visitMethodInvocation(call, null);
+    }
+
+    private static List<TreePath> tasksOf(TreePath start) {
+        List<? extends ExpressionTree> arguments =
+                switch (start.getLeaf()) {
+                    case MethodInvocationTree call -> call.getArguments();
+                    case NewClassTree creation -> creation.getArguments();
+                    default -> List.of();
+                };
+        return arguments.stream()
+                .filter(
+                        it ->
+                                it instanceof LambdaExpressionTree
+                                        || it instanceof MemberReferenceTree)
+                .map(it -> new TreePath(start, it))
+                .toList();
+    }
+
+    private boolean writes(TreePath call) {
+        return WRITES.matcher(nameOf(call)).matches()
+                || (trees.getElement(call) instanceof ExecutableElement method
+                        && method.getAnnotationMirrors().stream()
+                                .anyMatch(
+                                        it ->
+                                                it.getAnnotationType()
+                                                        .toString()
+                                                        .equals("io.doudou.service.Topic")));
+    }
+
+    /** The calls in some code, and in the methods of this class that it reaches. */
+    private List<TreePath> callsIn(TreePath code) {
+        var search = new Calls();
+        for (var next = code; next != null; next = search.pending.poll()) {
+            search.scan(next, null);
+        }
+        return search.found;
+    }
+
+    /** javac may not have analysed the methods of another class yet. */
+    private boolean isOfThisClass(ExecutableElement method) {
+        for (var path = getCurrentPath(); path != null; path = path.getParentPath()) {
+            if (path.getLeaf() instanceof ClassTree
+                    && method.getEnclosingElement().equals(trees.getElement(path))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private String nameOf(TreePath call) {
+        return trees.getElement(call) instanceof ExecutableElement method
+                        && method.getEnclosingElement() instanceof TypeElement type
+                ? type.getQualifiedName() + "." + method.getSimpleName()
+                : "";
+    }
+
+    private final class Calls extends TreePathScanner<@Nullable Void, @Nullable Void> {
+
+        private final List<TreePath> found = new ArrayList<>();
+        private final Queue<TreePath> pending = new ArrayDeque<>();
+        private final Set<Tree> entered = new HashSet<>();
+
+        @Override
+        public @Nullable Void visitMethodInvocation(
+                MethodInvocationTree call, @Nullable Void unused) {
+            if (nameOf(getCurrentPath()).equals(DATABASE + "afterCommit")) {
+                return null;
+            }
+            add(getCurrentPath());
+            return super.visitMethodInvocation(call, null);
+        }
+
+        @Override
+        public @Nullable Void visitMemberReference(
+                MemberReferenceTree call, @Nullable Void unused) {
+            add(getCurrentPath());
+            return super.visitMemberReference(call, null);
+        }
+
+        @Override
+        public @Nullable Void visitNewClass(NewClassTree call, @Nullable Void unused) {
+            found.add(getCurrentPath());
+            return super.visitNewClass(call, null);
+        }
+
+        private void add(TreePath call) {
+            found.add(call);
+            if (trees.getElement(call) instanceof ExecutableElement method
+                    && isOfThisClass(method)
+                    && trees.getPath(method) instanceof TreePath body
+                    && entered.add(body.getLeaf())) {
+                pending.add(body);
+            }
+        }
+    }
+}
