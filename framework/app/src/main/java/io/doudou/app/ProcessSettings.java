@@ -2,6 +2,7 @@ package io.doudou.app;
 
 import io.doudou.hosted.ProgramVariables;
 import io.doudou.http.HttpOptions;
+import io.doudou.option.MisspeltSettings;
 import io.doudou.option.ProgramSettings;
 import io.doudou.option.Settings;
 import io.doudou.wiring.SystemKeys;
@@ -104,7 +105,13 @@ final class ProcessSettings {
     }
 
     private void requireFit() {
-        var mistakes = new ArrayList<>(ProgramVariables.misplaced(system.programs(), all));
+        var mistakes =
+                new ArrayList<>(
+                        ProgramVariables.misplaced(
+                                system.programs(),
+                                all,
+                                (name, known) ->
+                                        !MisspeltSettings.among(List.of(name), known).isEmpty()));
         if (mistakes.isEmpty()) {
             var variables = new TreeMap<String, Map<String, String>>();
             given.forEach((name, settings) -> variables.put(name, variablesOf(settings)));

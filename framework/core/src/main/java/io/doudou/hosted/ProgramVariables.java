@@ -1,7 +1,5 @@
 package io.doudou.hosted;
 
-import io.doudou.option.MisspeltSettings;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -9,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.regex.Pattern;
 
 /**
@@ -80,8 +79,15 @@ public final class ProgramVariables {
         return variables;
     }
 
-    /** One sentence for each variable of a process that reaches other programs than it means. */
-    public static List<String> misplaced(List<String> programs, Map<String, String> all) {
+    /**
+     * One sentence for each variable of a process that reaches other programs than it means.
+     *
+     * @param isNearlyOneOf whether a name is a misspelling of one in a list
+     */
+    public static List<String> misplaced(
+            List<String> programs,
+            Map<String, String> all,
+            BiPredicate<String, List<String>> isNearlyOneOf) {
         var prefixes = programs.stream().map(ProgramVariables::prefix).toList();
         var mistakes = new ArrayList<String>();
         for (var name : new TreeSet<>(all.keySet())) {
@@ -90,7 +96,7 @@ public final class ProgramVariables {
                         "%s would apply to all services; begin its name with that of one, as in %s"
                                 .formatted(name, prefixes.getFirst() + name));
             } else if (prefixes.stream().noneMatch(name::startsWith)
-                    && meansProgram(name, prefixes)) {
+                    && meansProgram(name, prefixes, isNearlyOneOf)) {
                 mistakes.add(
                         "%s names no service; their settings begin with %s"
                                 .formatted(name, String.join(", ", new TreeSet<>(prefixes))));
@@ -100,7 +106,8 @@ public final class ProgramVariables {
     }
 
     /** Variables of other software may have the separator too, as {@code npm_config__cache} has. */
-    private static boolean meansProgram(String name, List<String> prefixes) {
+    private static boolean meansProgram(
+            String name, List<String> prefixes, BiPredicate<String, List<String>> isNearlyOneOf) {
         int end = name.indexOf(SEPARATOR);
         if (end < 1) {
             return false;
@@ -109,7 +116,7 @@ public final class ProgramVariables {
         var names = prefixes.stream().map(it -> it.replaceFirst(SEPARATOR + "$", "")).toList();
         return name.matches("\\w+" + SEPARATOR + "(GDD|DB)_.*")
                 || names.contains(written)
-                || !MisspeltSettings.among(List.of(written), names).isEmpty();
+                || isNearlyOneOf.test(written, names);
     }
 
     /**

@@ -65,7 +65,8 @@ abstract class UnknownMembersContract {
                             for (int i = 0; i < 40; i++) {
                                 earlier(database, baskets).upsert(new Basket(1, content(i), 0));
                             }
-                        });
+                        },
+                        Thread::startVirtualThread);
         for (int i = 0; i < 40; i++) {
             store("{'count':" + i + "}");
             assertThat(stored()).contains("'count':" + i);

@@ -77,6 +77,7 @@ final class SystemBuild {
      */
     Rendering rendering(Service service) {
         var rendering = checked(service);
+        rendering.requireSettingsApart();
         printChanges(service, rendering);
         printLeftAtHome(service, rendering);
         return rendering;

@@ -80,6 +80,10 @@ class DeployOneProcessTest {
         assertThat(svc("", "deploy")).contains("Nothing has changed").doesNotContain("apart");
         staleSecretsAreNamed();
 
+        depot.push("prod", "", "apart");
+        assertThat(run("gateway", "deploy").output())
+                .contains("a deployment or --undo has replaced");
+
         depot.push("prod", "", "again");
         svc("", "deploy");
 

@@ -146,6 +146,18 @@ class OneProcessShippingTest {
     }
 
     @Test
+    void aSettingWithThePrefixOfAServiceStopsTheSplit() throws IOException {
+        var depot = original.copyTo(folder);
+        depot.append(".env.prod", "STOCK__STOCK_CARRIER=post");
+
+        depot.succeeds("prod", "", "svc settings --one-process");
+        for (var command : new String[] {"settings", "push -r registry.example/depot"}) {
+            assertThat(depot.fails("prod", "", "svc " + command))
+                    .contains("STOCK__STOCK_CARRIER", "works only in one process");
+        }
+    }
+
+    @Test
     void packingJudgesTheSettingsThatTheCommandHasWritten() throws IOException {
         var depot = original.copyTo(folder);
         depot.append("stock/.env.prod", "GDD_MODE=micro\nGDD_MEM_BIND=0.0.0.0");

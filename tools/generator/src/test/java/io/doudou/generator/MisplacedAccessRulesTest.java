@@ -65,9 +65,10 @@ class MisplacedAccessRulesTest {
                         """);
 
         assertThat(Compilation.of(Compilation.Compiler.JAVAC, List.of(source), folder).problems())
+                .filteredOn(line -> line.startsWith("Staff.java"))
                 .singleElement()
                 .asString()
-                .contains("getB", "the access rule of Base does not hold");
+                .startsWith("Staff.java:6 the access rule of Base does not hold");
     }
 
     @Test

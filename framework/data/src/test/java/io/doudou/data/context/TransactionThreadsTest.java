@@ -175,7 +175,10 @@ class TransactionThreadsTest {
                             return CallScope.current();
                         });
 
-        Bounded.joined(runAsync(() -> scope.call(() -> postings.insert(new Posting(1, 0)))));
+        Bounded.joined(
+                runAsync(
+                        () -> scope.call(() -> postings.insert(new Posting(1, 0))),
+                        Thread::startVirtualThread));
 
         assertThat(postings.selectAll()).hasSize(1);
     }

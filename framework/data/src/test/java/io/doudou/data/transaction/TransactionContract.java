@@ -247,10 +247,8 @@ abstract class TransactionContract {
     private static void insertOnAnotherThread(org.jooq.Configuration configuration, long id) {
         Bounded.joined(
                 CompletableFuture.runAsync(
-                        () ->
-                                configuration
-                                        .dsl()
-                                        .execute("insert into posting values (?, 0)", id)));
+                        () -> configuration.dsl().execute("insert into posting values (?, 0)", id),
+                        Thread::startVirtualThread));
     }
 
     @Test

@@ -239,7 +239,7 @@ public class Dispatcher {
     }
 
     private boolean redirectsToAdmitted(String method, Target target, HeaderList headers) {
-        if (table.endpointsAt(target.path()) != null) {
+        if (table.endpointsAt(target.path()) != null || !isRedirected(method)) {
             return false;
         }
         var other = table.find(method, target.withOtherSlash().path());
@@ -264,10 +264,14 @@ public class Dispatcher {
         if (other.path().isEmpty() || table.endpointsAt(other.path()) == null) {
             return endpointWith(method, target, refusal(ForwardedMark.unknownRoute()));
         }
-        // Clients repeat a redirected POST as a GET without its body, if at all.
-        return method.equals("GET") || method.equals("HEAD")
+        return isRedirected(method)
                 ? endpointWith(method, target, redirect(other))
                 : withOtherSlash(method, target);
+    }
+
+    /** Clients repeat a redirected POST as a GET without its body, if at all. */
+    private static boolean isRedirected(String method) {
+        return method.equals("GET") || method.equals("HEAD");
     }
 
     private RouteTable.Found withOtherSlash(String method, Target target) {

@@ -2,6 +2,7 @@ package io.doudou.cli.kube;
 
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Service;
+import io.doudou.hosted.ProgramVariables;
 import io.doudou.option.MisspeltSettings;
 import io.doudou.option.Settings;
 import io.doudou.wiring.SystemProgram;
@@ -92,6 +93,22 @@ final class FittedSettings {
      */
     List<String> misspelt() {
         return misspelt;
+    }
+
+    /** Stops for a name such as {@code ORDERS__NAME}, which only one process reads. */
+    void requireNoPrefix() {
+        var prefixes =
+                system.stream()
+                        .flatMap(it -> it.model().programs().stream())
+                        .map(it -> ProgramVariables.prefix(it.name()))
+                        .toList();
+        for (var name : settings.names()) {
+            if (prefixes.stream().anyMatch(name::startsWith)) {
+                throw new Failure(
+                        "%s (from %s) works only in one process; write it without the prefix, in the %s of its service"
+                                .formatted(name, settings.origin(name), profileFile()));
+            }
+        }
     }
 
     /** The settings that only {@code .env} has. */

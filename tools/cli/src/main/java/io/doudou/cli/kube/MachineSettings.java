@@ -42,11 +42,18 @@ public final class MachineSettings {
             Service built,
             DeployedSystem place,
             Map<String, String> values,
-            boolean hasStaticFiles,
-            boolean hasOwnKeySet) {
+            FittedSettings settings) {
 
         String name() {
             return place.program().name();
+        }
+
+        boolean hasStaticFiles() {
+            return !settings.fitted().value(STATIC_FILES).isEmpty();
+        }
+
+        boolean hasOwnKeySet() {
+            return settings.fitted().isChosen(KEY_SET);
         }
 
         boolean isGateway() {
@@ -82,13 +89,7 @@ public final class MachineSettings {
             DeployedSystem place,
             Predicate<String> isOfAnother) {
         var settings = new FittedSettings(environment, built, Optional.of(place), isOfAnother);
-        var program =
-                new Program(
-                        built,
-                        place,
-                        values(settings),
-                        !settings.fitted().value(STATIC_FILES).isEmpty(),
-                        settings.fitted().isChosen(KEY_SET));
+        var program = new Program(built, place, values(settings), settings);
         var mistakes = new ArrayList<>(missing(settings, program));
         settings.leftAtHome().stream()
                 .filter(PROTECTION.asMatchPredicate())
@@ -193,6 +194,7 @@ public final class MachineSettings {
     public Map<String, Map<String, String>> ofEach() {
         var files = new TreeMap<String, Map<String, String>>();
         for (var program : programs.values()) {
+            program.settings().requireNoPrefix();
             var home = program.built().project().home();
             var name = Manifests.serviceName(home);
             var values = withManagementPort(program, programs.values().stream());

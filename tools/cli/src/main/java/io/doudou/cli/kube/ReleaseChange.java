@@ -14,7 +14,13 @@ record ReleaseChange(Plan plan) {
     /** A sentence if the files bring back an image that was replaced. */
     Optional<String> stepBack() {
         for (var live : plan.existing().stream().filter(KubeObject::isWorkload).toList()) {
-            var image = live.findIn(plan.wanted()).orElse(live).image();
+            // By name, because one process is a Deployment, and its gateway may be a StatefulSet.
+            var image =
+                    plan.wanted().stream()
+                            .filter(it -> it.isWorkload() && it.name().equals(live.name()))
+                            .findFirst()
+                            .orElse(live)
+                            .image();
             if (!image.equals(live.image()) && plan.history().hasReplaced(image)) {
                 return Optional.of(
                         "%s runs %s, and the files have %s, which a deployment or --undo has replaced"

@@ -120,6 +120,11 @@ public final class Rendering {
         return new Rendering(this, all, profile);
     }
 
+    /** Throws a {@link Failure} for a setting that a program in a process of its own ignores. */
+    public void requireSettingsApart() {
+        own.requireNoPrefix();
+    }
+
     /** One sentence for each service whose patches the one process does not get. */
     public List<String> warningsOfPatches() {
         return together.stream()
