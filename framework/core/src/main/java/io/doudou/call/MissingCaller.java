@@ -22,11 +22,6 @@ final class MissingCaller {
                             StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(
                                     ProjectDefaults.ofProgramWith(type)));
 
-    private static final String PROBLEM =
-            "Caller.current() is asked on a thread that has no caller (at %s): give the task to"
-                    + " Parallel.executor() or Parallel.on(pool), or ask before you start it; for"
-                    + " work of the program itself, use Caller.PROGRAM.run";
-
     private final WarnOnce warned = new WarnOnce();
     private final ClassValue<Boolean> isStrict;
 
@@ -49,7 +44,9 @@ final class MissingCaller {
             return;
         }
         var asker = asker();
-        var problem = PROBLEM.formatted(asker);
+        var problem =
+                "Caller.current() is asked on a thread that has no caller (at %s): give the task to Parallel.executor() or Parallel.on(pool), or ask before you start it; for work of the program itself, use Caller.PROGRAM.run"
+                        .formatted(asker);
         boolean isLost = Work.isOnCommonPool();
         boolean refuses = isLost && isStrict.get(asker.getDeclaringClass());
         // The exception may go into a future that the program never reads.

@@ -31,11 +31,17 @@ class ProgramVariablesTest {
 
         assertThat(
                         ProgramVariables.misplaced(
-                                programs, Map.of("GDD_LOGIN_SIGNING_KEYS_FILE", "/k")))
+                                programs,
+                                Map.of("GDD_LOGIN_SIGNING_KEYS_FILE", "/k"),
+                                (_, _) -> false))
                 .singleElement()
                 .asString()
                 .contains("ORDERS__GDD_LOGIN_SIGNING_KEYS_FILE");
-        assertThat(ProgramVariables.misplaced(programs, Map.of("GDD_DB_URL", "", "MY__TOOL", "x")))
+        assertThat(
+                        ProgramVariables.misplaced(
+                                programs,
+                                Map.of("GDD_DB_URL", "", "MY__TOOL", "x"),
+                                (_, _) -> false))
                 .isEmpty();
     }
 

@@ -17,10 +17,6 @@ import java.util.Optional;
  */
 final class BuiltForTenant {
 
-    private static final String PROBLEM =
-            "this statement was built for the tenant %s, and would change the rows of the work that"
-                    + " runs it: run it in that tenant's work, or build it outside of any";
-
     private BuiltForTenant() {}
 
     /** A context whose statements know the current tenant; empty if this table needs none. */
@@ -52,7 +48,9 @@ final class BuiltForTenant {
         if (configuration != null
                 && configuration.data(BuiltForTenant.class) instanceof Tenant builder
                 && Tenant.find().filter(builder::equals).isEmpty()) {
-            tables.refuse(PROBLEM.formatted(builder.id()));
+            tables.refuse(
+                    "this statement was built for the tenant %s, and would change the rows of the work that runs it: run it in that tenant's work, or build it outside of any"
+                            .formatted(builder.id()));
         }
     }
 }

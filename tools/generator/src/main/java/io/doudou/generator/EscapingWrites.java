@@ -6,7 +6,6 @@ import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
-import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 
@@ -16,6 +15,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -109,7 +110,7 @@ final class EscapingWrites extends BodyScanner {
     private boolean isOfThisClass(ExecutableElement method) {
         for (var path = getCurrentPath(); path != null; path = path.getParentPath()) {
             if (path.getLeaf() instanceof ClassTree
-                    && method.getEnclosingElement().equals(trees.getElement(path))) {
+                    && Objects.equals(method.getEnclosingElement(), trees.getElement(path))) {
                 return true;
             }
         }
@@ -127,7 +128,7 @@ final class EscapingWrites extends BodyScanner {
 
         private final List<TreePath> found = new ArrayList<>();
         private final Queue<TreePath> pending = new ArrayDeque<>();
-        private final Set<Tree> entered = new HashSet<>();
+        private final Set<ExecutableElement> entered = new HashSet<>();
 
         @Override
         public @Nullable Void visitMethodInvocation(
@@ -156,9 +157,8 @@ final class EscapingWrites extends BodyScanner {
             found.add(call);
             if (trees.getElement(call) instanceof ExecutableElement method
                     && isOfThisClass(method)
-                    && trees.getPath(method) instanceof TreePath body
-                    && entered.add(body.getLeaf())) {
-                pending.add(body);
+                    && entered.add(method)) {
+                Optional.ofNullable(trees.getPath(method)).ifPresent(pending::add);
             }
         }
     }

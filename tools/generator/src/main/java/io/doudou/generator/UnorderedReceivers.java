@@ -32,9 +32,8 @@ final class UnorderedReceivers extends BodyScanner {
                 && method.getParameters().size() == 1
                 && method.getParameters().getFirst().asType() instanceof DeclaredType parameter
                 && parameter.asElement() instanceof TypeElement topics
-                && method.getEnclosingElement()
-                        .getSimpleName()
-                        .contentEquals(topics.getSimpleName() + "Topics")) {
+                && method.getEnclosingElement() instanceof TypeElement generated
+                && generated.getSimpleName().contentEquals(topics.getSimpleName() + "Topics")) {
             RelatedTopics.in(topics).ifPresent(it -> report(isError, it.problem(), call));
         }
         return super.visitMethodInvocation(call, null);

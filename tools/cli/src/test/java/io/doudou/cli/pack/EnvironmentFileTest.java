@@ -33,8 +33,8 @@ class EnvironmentFileTest {
 
     @Test
     void aValueWithSeveralLinesIsRefusedWithoutShowingIt() {
-        assertThatThrownBy(() -> EnvironmentFile.text("", Map.of("KEY", "secret\nB=1")))
+        assertThatThrownBy(() -> EnvironmentFile.text("", Map.of("KEY", "hunter2\nB=1")))
                 .hasMessageContaining("KEY_FILE")
-                .hasMessageNotContaining("secret");
+                .hasMessageNotContaining("hunter2");
     }
 }
