@@ -116,8 +116,9 @@ without_optional_programs() {
 }
 
 # What every change must pass. The first step compiles with the linters, and all lanes use those classes.
-# With the argument --turn, the most expensive classes take turns.
+# The argument is --turn if the most expensive classes take turns, and else --all.
 lanes_of_ci() {
+    local turn=${1#--all}
     load_record
     JAVA_HOME=$(dev/jdk)
     # Maven ends before the second stage of the JIT would pay off, also in the projects that tests create.
@@ -127,12 +128,12 @@ lanes_of_ci() {
     [ ! -s "$folder/failed" ] || return 0
     beside step 'dev/tools' dev/tools
     test_lane 'dev/test' without_optional_programs dev/test
-    test_lane "dev/test ${1:+$1 }thorough" without_optional_programs dev/test --built ${1+"$1"} thorough
+    test_lane "dev/test ${turn:+$turn }thorough" without_optional_programs dev/test --built ${turn:+"$turn"} thorough
     await_lanes
 
     # The tests of real servers wait much of their time, and begin further JVMs only while processors are idle.
     beside other_checks
-    test_lane "dev/test ${1:+$1 }systems" dev/test --built ${1+"$1"} systems
+    test_lane "dev/test ${turn:+$turn }systems" dev/test --built ${turn:+"$turn"} systems
     await_lanes
 }
 

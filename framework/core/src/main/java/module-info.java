@@ -23,10 +23,6 @@ module io.doudou.core {
             io.doudou.http.client,
             io.doudou.http.server,
             io.doudou.process;
-    exports io.doudou.call.tenant to
-            io.doudou.app,
-            io.doudou.data,
-            io.doudou.http.api;
     exports io.doudou.work to
             io.doudou.app,
             io.doudou.data,

@@ -1,7 +1,7 @@
 package io.doudou.app;
 
 import io.doudou.api.Api;
-import io.doudou.call.tenant.TenantSettings;
+import io.doudou.call.Attribution;
 import io.doudou.http.client.Discovery;
 import io.doudou.option.Option;
 import io.doudou.registry.canary.Canary;
@@ -139,7 +139,12 @@ public final class ApplicationOptions {
      * its inbox has stored then. Remove it when these are handled and have expired. Empty: they run
      * without one.
      */
-    public static final Option<String> EVENTS_TENANT = TenantSettings.OF_EARLIER_EVENTS;
+    public static final Option<String> EVENTS_TENANT =
+            Option.text("GDD_EVENTS_TENANT", "")
+                    .notSecret()
+                    .where(
+                            text -> text.isEmpty() || Attribution.tenantIn(text).isPresent(),
+                            "the id of a tenant");
 
     /** All of these options, for the configuration page and unknown-name warnings. */
     public static final List<Option<?>> ALL =

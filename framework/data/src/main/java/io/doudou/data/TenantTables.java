@@ -1,7 +1,6 @@
 package io.doudou.data;
 
 import io.doudou.call.Tenant;
-import io.doudou.call.tenant.TenantSettings;
 import io.doudou.data.sql.Jdbc;
 import io.doudou.data.sql.TableNames;
 import io.doudou.data.sql.TenantCaches;
@@ -65,7 +64,7 @@ final class TenantTables implements TenantCaches {
         this.dialect = dialect;
         this.declared = new DeclaredTenants(dialect);
         this.isStrict = StricterRule.CLOSED_TENANTS.binds(settings);
-        this.hasClaim = !settings.get(TenantSettings.CLAIM).isBlank();
+        this.hasClaim = !settings.text("GDD_LOGIN_TENANT_CLAIM").orElse("").isBlank();
     }
 
     void add(String table) {

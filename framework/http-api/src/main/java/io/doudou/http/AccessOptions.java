@@ -1,7 +1,6 @@
 package io.doudou.http;
 
 import io.doudou.api.Api;
-import io.doudou.call.tenant.TenantSettings;
 import io.doudou.http.text.Rate;
 import io.doudou.http.text.ServiceList;
 import io.doudou.option.Option;
@@ -56,7 +55,7 @@ public final class AccessOptions {
      * issuer may be able to set it. Empty: callers have no tenant, unless an authenticator of your
      * own gives them one.
      */
-    public static final Option<String> TENANT_CLAIM = TenantSettings.CLAIM;
+    public static final Option<String> TENANT_CLAIM = Option.text("GDD_LOGIN_TENANT_CLAIM", "");
 
     /**
      * The role of the programs that may name any tenant for a call, if they log in with a key or a

@@ -45,7 +45,11 @@ class DeployOneProcessTest {
 
         depot.push("prod", "", "one --one-process");
         setSecret("stock", "STOCK_SUPPLIER", "rotated");
-        assertThat(deploy().output()).contains("STOCK__STOCK_SUPPLIER, in the Secret stock");
+        setSecret("stock", "GDD_LOGIN_API_KEYS", "scanner:rotated-0123456789abc");
+        assertThat(deploy().output())
+                .contains("  STOCK_SUPPLIER, in the Secret stock")
+                .contains("STOCK__GDD_LOGIN_API_KEYS, in the Secret stock");
+        setSecret("stock", "GDD_LOGIN_API_KEYS", "scanner:0123456789abcdef0123");
         assertThat(workloads()).doesNotContain("deployment.apps/gateway");
         setSecret("stock", "STOCK_SUPPLIER", "secret-of-prod");
         assertThat(svc("", "deploy")).contains("stock still runs apart", "desk still runs apart");

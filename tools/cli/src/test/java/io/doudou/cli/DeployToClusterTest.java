@@ -473,7 +473,7 @@ class DeployToClusterTest {
     void aHistoryOfALaterReleaseIsNotOverwritten() {
         orders.kubectl(
                 "create secret generic doudou-history.orders"
-                        + " --from-literal=history.json={\"version\":2}");
+                        + " --from-literal=history.json={\"version\":3}");
 
         assertThat(orders.fails("deploy")).contains("cannot read the Secret doudou-history.orders");
     }

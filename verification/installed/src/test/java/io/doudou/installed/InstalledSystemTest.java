@@ -74,6 +74,8 @@ class InstalledSystemTest {
         release.run(home, "sh", "-ec", page.split("```(sh)?")[1]);
         var shop = home.resolve("shop");
         letOrdersCallTheCatalog(shop.resolve("orders/src/main/java/shop/orders/service/Main.java"));
+        // The contract records whom a service calls.
+        release.doudou(shop, "svc", "contract");
         release.run(
                 shop,
                 "sh",

@@ -5,7 +5,6 @@ import io.doudou.call.Attribution;
 import io.doudou.call.once.OnceKey;
 import io.doudou.call.once.OnceScope;
 import io.doudou.call.once.OnceStore;
-import io.doudou.call.tenant.TenantSettings;
 import io.doudou.data.Database;
 import io.doudou.data.Housekeeping;
 import io.doudou.data.Transaction;
@@ -66,7 +65,7 @@ public final class Inbox implements Resource, OnceStore {
         this.tenants =
                 new Tenants(
                         StricterRule.ONCE_CHAINS.binds(settings),
-                        settings.get(TenantSettings.OF_EARLIER_EVENTS));
+                        settings.text("GDD_EVENTS_TENANT").orElse("").strip());
         this.workers = new Workers(ticker);
         this.schema = new InboxSchema(database);
         this.transactions =

@@ -10,7 +10,6 @@ import io.doudou.call.CallScope;
 import io.doudou.call.Tenant;
 import io.doudou.call.once.OnceKey;
 import io.doudou.call.once.OnceStore;
-import io.doudou.call.tenant.TenantSettings;
 import io.doudou.data.Bounded;
 import io.doudou.data.Database;
 import io.doudou.data.DatabaseOptions;
@@ -20,6 +19,7 @@ import io.doudou.data.StatementRefused;
 import io.doudou.data.Transaction;
 import io.doudou.data.Transaction.Isolation;
 import io.doudou.fault.Fault;
+import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.testkit.LogLines;
 
@@ -266,7 +266,7 @@ abstract class OwnTermsContract {
         var settings =
                 Settings.none()
                         .with(DatabaseOptions.URL, url)
-                        .with(TenantSettings.OF_EARLIER_EVENTS, "first");
+                        .with(Option.text("GDD_EVENTS_TENANT", ""), "first");
         try (var adopted = Database.of(settings);
                 var own = Inbox.of(adopted)) {
             var outcomes = new ArrayList<OnceStore.Outcome>();

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.doudou.call.Tenant;
-import io.doudou.call.tenant.TenantSettings;
 import io.doudou.comparison.Changes;
 import io.doudou.contract.Contract;
 import io.doudou.data.ConstraintViolated;
@@ -21,6 +20,7 @@ import io.doudou.data.schema.Step;
 import io.doudou.data.schema.Tables;
 import io.doudou.data.sql.Jdbc;
 import io.doudou.health.warm.StartCheck;
+import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.release.ProjectDefaults;
 import io.doudou.testkit.LogLines;
@@ -166,7 +166,7 @@ class TenantUpgradeTest {
         var settings =
                 Settings.none()
                         .with(DatabaseOptions.URL, Databases.create(Dialect.H2))
-                        .with(TenantSettings.CLAIM, "company");
+                        .with(Option.text("GDD_LOGIN_TENANT_CLAIM", ""), "company");
         try (var log = new LogLines("io.doudou.data");
                 var database = Database.of(settings);
                 var earlier = Database.of(settings.with(ProjectDefaults.SETTING, "0.5.0"))) {

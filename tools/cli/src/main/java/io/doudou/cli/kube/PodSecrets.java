@@ -127,7 +127,8 @@ final class PodSecrets {
         if (isRendered && manifest.importsSecret() && !own.isForeign()) {
             var stale = new StaleSecrets(own, kubectl, terminal);
             stale.checkImported(manifest, pods(ContainerSettings.NO_SECRETS)::text);
-            stale.checkOtherForm(replaced);
+            var homes = Environment.at(file).map(Environment::programs).orElse(List.of());
+            stale.checkOtherForm(replaced, homes.stream().map(Manifests::serviceName).toList());
         }
         var changes = new ArrayList<Change>();
         system.map(StoredKeys::changes).ifPresent(changes::addAll);

@@ -13,7 +13,7 @@ record ReleaseChange(Plan plan) {
 
     /** A sentence if the files bring back an image that was replaced. */
     Optional<String> stepBack() {
-        for (var live : plan.existing().stream().filter(KubeObject::isWorkload).toList()) {
+        for (var live : plan.own().stream().filter(KubeObject::isWorkload).toList()) {
             // By name, because one process is a Deployment, and its gateway may be a StatefulSet.
             var image =
                     plan.wanted().stream()

@@ -58,8 +58,9 @@ record StaleSecrets(Change own, Kubectl kubectl, Terminal terminal) {
      * runs with, such as the address of its earlier database.
      *
      * @param replaced the keys whose values the user has asked for
+     * @param joined the services that run in this process, if it has several
      */
-    void checkOtherForm(Set<String> replaced) {
+    void checkOtherForm(Set<String> replaced, List<String> joined) {
         var keys = own.values().keySet().stream().filter(key -> !replaced.contains(key)).toList();
         if (keys.isEmpty()) {
             return;
@@ -68,7 +69,7 @@ record StaleSecrets(Change own, Kubectl kubectl, Terminal terminal) {
         var ours = "--selector=" + PodSecrets.MANAGED_BY + "=doudou";
         for (var other : KubeObject.in(kubectl.json("get", "secret", ours))) {
             keys.stream()
-                    .filter(key -> differsIn(other, key))
+                    .filter(key -> differsIn(other, key, joined.contains(other.name())))
                     .forEach(key -> sentences.add("  " + key + ", in the Secret " + other.name()));
         }
         if (!sentences.isEmpty()) {
@@ -79,11 +80,12 @@ record StaleSecrets(Change own, Kubectl kubectl, Terminal terminal) {
         }
     }
 
-    private boolean differsIn(KubeObject other, String key) {
+    /** In one process, a secret that all services share has no prefix. */
+    private boolean differsIn(KubeObject other, String key, boolean isJoined) {
         var prefix = ProgramVariables.prefix(other.name());
         var counterpart =
-                key.startsWith(prefix)
-                        ? key.substring(prefix.length())
+                isJoined
+                        ? key.substring(key.startsWith(prefix) ? prefix.length() : 0)
                         : ProgramVariables.prefix(own.name()) + key;
         var value = other.secretValue(counterpart);
         return !value.isEmpty() && !value.equals(own.values().get(key));
