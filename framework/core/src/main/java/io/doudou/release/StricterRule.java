@@ -240,12 +240,15 @@ public enum StricterRule {
                     + " library; OTEL_ settings of .env files reach OpenTelemetry"),
     CLOSED_BY_DEFAULT(
             "0.6.0",
-            "at run time: gRPC reflection needs the authentication of the methods; a packed folder"
-                    + " accepts only the protocols of .env.example, unless a setting names others"),
+            "an access rule on a class that is no service, or lost by a method that is declared"
+                + " again; at run time: gRPC reflection needs the authentication of the methods; a"
+                + " packed folder accepts only the protocols of .env.example, unless a setting"
+                + " names others"),
     MEANT_ROUTES(
             "0.6.0",
             "at run time: a path variable whose value leads to another route, such as an empty last"
-                    + " one"),
+                    + " one; a body that a DELETE would drop; a partial update with only unknown"
+                    + " members"),
     REPLICATED_EVENTS(
             "0.6.0",
             "no error, but a wait: an outbox keeps an event until a replica of Redis has it"),
@@ -260,9 +263,10 @@ public enum StricterRule {
                     + " write"),
     TRANSACTIONS_ACROSS_THREADS(
             "0.6.0",
-            "at run time: a write of another thread that has the call scope of an open transaction;"
-                    + " Uninterruptible joins the transaction; a write or Caller.current() in a"
-                    + " parallel stream or a future without an executor"),
+            "at run time: a write of a thread that an open transaction has started or given its"
+                    + " call scope, or of a second Database object; Uninterruptible joins the"
+                    + " transaction; a write or Caller.current() in a parallel stream or a future"
+                    + " without an executor"),
     CLOSED_TENANTS(
             "0.6.0",
             "with tenants: a table without @TenantId or @Shared, a natural key without the tenant,"
@@ -271,9 +275,10 @@ public enum StricterRule {
     RULES_IN_STATEMENTS(
             "0.6.0",
             "a statement of jOOQ that never runs; at run time: an update or delete without a"
-                + " filter, a bound value against a constraint, also inside JSON, a calculation"
-                + " with a converted number, and a write through a DSLContext of your own; a jOOQ"
-                + " write sets the version and the audit columns"),
+                + " filter, a bound value against a constraint, also inside JSON, an unguarded"
+                + " subtraction from a column that must not be negative, a calculation with a"
+                + " converted number, and a write through a DSLContext of your own; a jOOQ write"
+                + " sets the version and the audit columns"),
     RENDERED_DEPLOYMENT(
             "0.6.0",
             "svc push writes the Kubernetes files of each environment into the folder deploy, from"

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The context of one piece of work: caller, tenant, deadline and trace, the attempt of a method
@@ -117,6 +118,15 @@ public final class Work {
 
     public boolean isEmpty() {
         return parts.length == 0;
+    }
+
+    public boolean has(Predicate<Object> part) {
+        for (int i = 1; i < parts.length; i += 2) {
+            if (part.test(parts[i])) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public boolean hasSameParts(Work other) {

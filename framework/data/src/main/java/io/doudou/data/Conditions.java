@@ -5,11 +5,14 @@ import io.doudou.api.Api;
 import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.Param;
+import org.jooq.SQLDialect;
 import org.jooq.impl.DSL;
 import org.jooq.impl.QOM;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Collection;
+import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -112,5 +115,14 @@ public final class Conditions {
     private static boolean isEmptyExample(Condition where) {
         return where.getClass().getSimpleName().matches("(Map|Record)Condition")
                 && where.toString().equals(DSL.noCondition().toString());
+    }
+
+    /**
+     * Whether a condition has a column of this name. Judged by the text, because a condition may be
+     * plain SQL.
+     */
+    static boolean mentions(Condition where, String column) {
+        var text = DSL.using(SQLDialect.DEFAULT).render(where).toLowerCase(Locale.ROOT);
+        return List.of(text.split("[^\\p{L}\\d_$]+")).contains(column.toLowerCase(Locale.ROOT));
     }
 }

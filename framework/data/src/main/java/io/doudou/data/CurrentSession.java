@@ -21,11 +21,13 @@ final class CurrentSession {
     private final Libraries libraries;
     private final boolean isStrict;
     private final EarlyEvents events;
+    private final StartedThreads threads;
 
     /**
      * @param isStrict whether a transaction also binds threads that earlier releases left out of it
      */
     CurrentSession(Libraries libraries, boolean isStrict, EarlyEvents events) {
+        this.threads = new StartedThreads(this::bound, events.connections(), isStrict);
         this.events = events;
         this.libraries = libraries;
         this.isStrict = isStrict;
@@ -48,6 +50,20 @@ final class CurrentSession {
         return key.get() instanceof ForeignTransaction foreign ? foreign : null;
     }
 
+    StartedThreads threads() {
+        return threads;
+    }
+
+    /** Not a transaction of Spring, which may be one around a whole test. */
+    private @Nullable Session bound() {
+        return key.get() instanceof Bound bound && bound.session.isOpen() ? bound.session : null;
+    }
+
+    /** Whether this thread has a transaction of another object on the same database. */
+    boolean isInTwin() {
+        return Work.current().has(part -> part instanceof Bound bound && bound.isTwinOf(this));
+    }
+
     private @Nullable Session entered() {
         var entry = innermost();
         return entry == null || isSuspended(entry.session.libraries()) ? null : entry.session;
@@ -60,6 +76,7 @@ final class CurrentSession {
     <T extends @Nullable Object, X extends Throwable> T call(Session session, CallableOp<T, X> work)
             throws X {
         session.libraries().setOutsideSpring(!libraries.spring().wantsNone());
+        threads.watch();
         var restore = libraries.includeSpring();
         try {
             return key.<T, X>call(new Bound(session), work);
@@ -108,6 +125,12 @@ final class CurrentSession {
 
         Bound(Session session) {
             this.session = session;
+        }
+
+        boolean isTwinOf(CurrentSession other) {
+            return other != CurrentSession.this
+                    && session.isOpen()
+                    && events.connections().address().equals(other.events.connections().address());
         }
 
         @Override

@@ -89,7 +89,7 @@ record RowChanges<R>(
 
     private int updateNow(
             Condition where, R row, List<Column<?>> changed, Map<Column<?>, String> documents) {
-        var given = given(row, changed);
+        var given = given(where, row, changed);
         if (given.isEmpty()) {
             return 0;
         }
@@ -115,9 +115,23 @@ record RowChanges<R>(
                 });
     }
 
-    private Map<Column<?>, @Nullable Object> given(R row, List<Column<?>> changed) {
+    private Map<Column<?>, @Nullable Object> given(
+            Condition where, R row, List<Column<?>> changed) {
         var given = new UpdateCells(statements.dialect(), changed);
         given.gather(dao::write, row);
+        var tenant = table.tenant();
+        if (tenant != null
+                && tenant.current() == null
+                && !tenant.isAbsent(given.tenant())
+                && !Conditions.mentions(where, tenant.column().name())
+                && !statements.connections().tenants().isUnchecked()) {
+            statements
+                    .connections()
+                    .tenants()
+                    .refuse(
+                            "the record names a tenant, but this update would change the rows of all in %s: run it in Tenant.of(id).run(...), or leave the record's tenant empty"
+                                    .formatted(sql.name()));
+        }
         return given.values();
     }
 

@@ -3,6 +3,7 @@ package io.doudou.data;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
 import io.doudou.work.Cancellation;
+import io.doudou.work.Work;
 
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +15,13 @@ import java.util.Random;
 /** Decides whether work begins a transaction or joins that of its thread. Thread-safe. */
 final class Transactions {
 
+    private static final String TWIN =
+            "this write goes through another Database object than the open transaction, so a"
+                    + " rollback would not undo it: create one object and pass it on, or write in"
+                    + " its unchecked(() -> ...) if that is meant";
+
     private final Connections connections;
+    private final boolean isStrict;
     private final Libraries libraries;
     private final CurrentSession sessions;
     private final LostContext lostContext;
@@ -23,7 +30,7 @@ final class Transactions {
     Transactions(Connections connections, Libraries libraries, Settings settings) {
         this.connections = connections;
         this.libraries = libraries;
-        boolean isStrict = StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(settings);
+        this.isStrict = StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(settings);
         this.lostContext = new LostContext(connections, isStrict);
         this.sessions =
                 new CurrentSession(
@@ -110,7 +117,27 @@ final class Transactions {
         if (SoleTransaction.isOutside(this)) {
             return connections.connect(this::warnOfWrite);
         }
-        return LostContext.isCurrent() ? connections.connect(lostContext) : connections.connect();
+        if (sessions.isInTwin() && !connections.tenants().isUnchecked()) {
+            return connections.connect(this::refuseWriteOfTwin);
+        }
+        if (Work.isOnCommonPool()) {
+            return LostContext.isCurrent()
+                    ? connections.connect(lostContext)
+                    : connections.connect();
+        }
+        var threads = sessions.threads();
+        return threads.isCurrent() ? connections.connect(threads) : connections.connect();
+    }
+
+    private StatementListener.Run refuseWriteOfTwin(StatementListener.Execution execution)
+            throws SQLException {
+        if (ForeignTransaction.mayWrite(execution.sql(), connections.dialect())) {
+            if (isStrict) {
+                throw new SQLException(TWIN);
+            }
+            connections.callSiteWarnings().warn(TWIN + " (an error from doudou.defaults 0.6.0 on)");
+        }
+        return _ -> {};
     }
 
     private StatementListener.Run warnOfWrite(StatementListener.Execution execution) {

@@ -1,5 +1,7 @@
 package io.doudou.data;
 
+import io.doudou.data.Column.Trait;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.LinkedHashMap;
@@ -12,6 +14,7 @@ final class UpdateCells extends Cells {
     private final Dialect dialect;
     private final List<Column<?>> changed;
     private final Map<Column<?>, @Nullable Object> values = new LinkedHashMap<>();
+    private @Nullable Object tenant;
 
     /**
      * Values for the columns of a table.
@@ -25,6 +28,9 @@ final class UpdateCells extends Cells {
 
     @Override
     public <T> void set(Column<T> column, @Nullable T value) {
+        if (column.is(Trait.TENANT)) {
+            tenant = value;
+        }
         if (!column.isUpdatable() || !changed.contains(column)) {
             return;
         }
@@ -33,6 +39,11 @@ final class UpdateCells extends Cells {
             column.checkRounding(value);
         }
         values.put(column, value);
+    }
+
+    /** The record's value in the column of the tenant. */
+    @Nullable Object tenant() {
+        return tenant;
     }
 
     /** By column, in the order of the table. */

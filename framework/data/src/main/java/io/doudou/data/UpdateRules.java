@@ -21,6 +21,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -41,6 +42,7 @@ record UpdateRules(Statements statements) implements VisitListener {
                 requireFilter(update.$table(), update.$where());
                 Assignment.of(update.$set())
                         .forEach(it -> it.table(update.$table()).ifPresent(this::requireUnowned));
+                requireBounds(update);
                 completed(update.$table(), update.$set(), visit)
                         .ifPresent(set -> visit.queryPart(update.$set(set)));
             }
@@ -103,6 +105,19 @@ record UpdateRules(Statements statements) implements VisitListener {
             @Nullable Table<?> table, Map<? extends FieldOrRow, ? extends FieldOrRowOrSelect> set) {
         return missing(table, Assignment.of(set)).stream()
                 .anyMatch(it -> it.column().isChangeStamp());
+    }
+
+    private void requireBounds(QOM.Update<?> update) {
+        for (var each : Assignment.of(update.$set())) {
+            if (Decrements.isUnguarded(each, update.$table(), update.$where())
+                    && !statements.connections().tenants().isUnchecked()) {
+                statements.reportRule(
+                        "an update could take %1$s below the bound of its constraint: add %2$s.ge(amount) to the filter and count the rows, or use database.unchecked(() -> ...) if a lock or a check protects it"
+                                .formatted(
+                                        each.target().getName(),
+                                        each.target().getName().toUpperCase(Locale.ROOT)));
+            }
+        }
     }
 
     /** The owner's next update would undo a write that has not raised its version. */

@@ -291,6 +291,38 @@ public final class Input {
         return request.answerEncoding() == null ? codec : NonFinite.allowedIn(codec);
     }
 
+    /**
+     * Refuses a partial update that has members, but none of these names.
+     *
+     * @param refuses false if earlier defaults allow it
+     */
+    public void checkChanges(boolean refuses, String... names) {
+        if (!textType.isEmpty()
+                || !(request.body() instanceof Body.Bytes body)
+                || body.isEmpty()
+                || body.message() != null) {
+            return;
+        }
+        var value =
+                Decoding.<@Nullable Object, RuntimeException>chargedBriefly(
+                        () -> DeepObjects.parse(body.content(), ""));
+        if (value instanceof Map<?, ?> members
+                && !members.isEmpty()
+                && members.keySet().stream()
+                        .map(String::valueOf)
+                        .noneMatch(sent -> Arrays.stream(names).anyMatch(sent::equalsIgnoreCase))) {
+            var problem =
+                    "The body would change nothing, because it has none of the members "
+                            + String.join(", ", names)
+                            + ".";
+            if (refuses) {
+                throw new Fault(400, "body.malformed", problem);
+            }
+            System.getLogger(Input.class.getName())
+                    .log(Level.WARNING, problem + " (a 400 from doudou.defaults 0.6.0 on)");
+        }
+    }
+
     /** Warns if the body is a JSON Merge Patch with an object at this path, which is not merged. */
     public void checkMergePatch(String... path) {
         if (!contentType().regionMatches(true, 0, MERGE_PATCH, 0, MERGE_PATCH.length())

@@ -10,11 +10,17 @@ import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.jwk.RSAKey;
 
 import io.doudou.api.Api;
+import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
+import io.doudou.call.Tenant;
 import io.doudou.http.AccessOptions;
 import io.doudou.option.Settings;
+import io.doudou.release.StricterRule;
 import io.doudou.time.Ticker;
 
+import org.jspecify.annotations.Nullable;
+
+import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -42,6 +48,7 @@ public final class TokenSigner {
     private final ClaimsReader reader;
     private final RSAKey key;
     private final Ticker ticker;
+    private final boolean isStrict;
 
     private TokenSigner(Settings settings, RSAKey key, Ticker ticker) {
         this.issuer = settings.get(LoginOptions.ISSUER);
@@ -50,6 +57,7 @@ public final class TokenSigner {
         this.tenantClaim = settings.get(AccessOptions.TENANT_CLAIM).strip();
         this.key = key;
         this.ticker = ticker;
+        this.isStrict = StricterRule.CLOSED_TENANTS.binds(settings);
     }
 
     /**
@@ -113,8 +121,28 @@ public final class TokenSigner {
         claims.put("exp", now.plus(lifetime).getEpochSecond());
         claims.put("jti", UUID.randomUUID().toString());
         var own = new HashMap<>(caller.claims());
-        caller.tenant().ifPresent(tenant -> own.put(requireTenantClaim(), tenant.id()));
+        caller.tenant()
+                .ifPresent(
+                        tenant ->
+                                checkReplaced(own.put(requireTenantClaim(), tenant.id()), tenant));
         return OwnClaims.merged(own, claims);
+    }
+
+    /** The claim of the current login stays on a caller who changes to another tenant. */
+    private void checkReplaced(@Nullable Object claim, Tenant tenant) {
+        if (claim == null
+                || claim.toString().equals(tenant.id())
+                || claim.equals(CallScope.current().caller().claims().get(tenantClaim))) {
+            return;
+        }
+        var problem =
+                "the claim %s names another tenant than the caller has: choose the tenant with withTenant, and remove the claim"
+                        .formatted(tenantClaim);
+        if (isStrict) {
+            throw new IllegalArgumentException(problem);
+        }
+        System.getLogger(TokenSigner.class.getName())
+                .log(Level.WARNING, problem + " (an error from doudou.defaults 0.6.0 on)");
     }
 
     private String requireTenantClaim() {

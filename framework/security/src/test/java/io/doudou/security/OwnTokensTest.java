@@ -2,7 +2,9 @@ package io.doudou.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import com.nimbusds.jose.JWSObject;
@@ -11,6 +13,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 
 import io.doudou.app.Application;
 import io.doudou.call.Caller;
+import io.doudou.call.Tenant;
 import io.doudou.http.Response;
 import io.doudou.http.Route;
 import io.doudou.http.Routes;
@@ -69,6 +72,36 @@ class OwnTokensTest {
 
     private String who(Application service, String token) throws Exception {
         return services.get(service, "/who", "Authorization", "Bearer " + token).body();
+    }
+
+    @Test
+    void aClaimCannotContradictTheTenantOfItsCaller() {
+        var node =
+                services.application(
+                        Map.of(
+                                "GDD_LOGIN_ISSUER",
+                                ownUrl,
+                                "GDD_LOGIN_SIGNING_KEYS",
+                                OLD,
+                                "GDD_LOGIN_TENANT_CLAIM",
+                                "org",
+                                "GDD_DEFAULTS",
+                                "0.6.0"));
+        var tokens = TokenSigner.of(node.settings());
+        var login = ADA.withClaims(Map.of("org", "acme")).withTenant(Tenant.of("acme"));
+
+        login.run(
+                () -> {
+                    assertThatThrownBy(
+                                    () ->
+                                            tokens.sign(
+                                                    login.withClaims(Map.of("org", "bolt")), HOUR))
+                            .hasMessageContaining("choose the tenant with withTenant");
+                    var token = tokens.sign(login.withTenant(Tenant.of("bolt")), HOUR);
+                    assertThat(Base64.getUrlDecoder().decode(token.split("\\.")[1]))
+                            .asString(UTF_8)
+                            .contains("\"org\":\"bolt\"");
+                });
     }
 
     @Test

@@ -65,6 +65,16 @@ final class DeadLetterCommands {
             node.print(context.terminal(), response, forPeople);
         }
 
+        /** Only the receiver can tell whether an old event overwrites a newer state. */
+        final void warnOfOrder(List<Json> letters) {
+            if (letters.stream().anyMatch(it -> it.has("key") && !it.at("key").text().isEmpty())) {
+                context.terminal()
+                        .warning(
+                                "a replayed event comes after the later events of its key, and may"
+                                        + " overwrite them; check the rows of these keys");
+            }
+        }
+
         final Failure noSuchLetter(String id) {
             return new Failure(queue + " has no dead letter " + Printable.of(id));
         }
@@ -87,7 +97,12 @@ final class DeadLetterCommands {
         public void run() {
             var response = send("GET", "", List.of(Map.entry("max", Integer.toString(max))));
             var letters = response.at("deadLetters").elements();
-            print(response, () -> EventTables.deadLetters(letters, max, context.terminal()));
+            print(
+                    response,
+                    () -> {
+                        EventTables.deadLetters(letters, max, context.terminal());
+                        warnOfOrder(letters);
+                    });
         }
     }
 

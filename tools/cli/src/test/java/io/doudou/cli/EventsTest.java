@@ -85,7 +85,11 @@ class EventsTest {
                         "billing  orders  0        3",
                         ":orders  orders  0        0");
         var listed = events("list", "billing").output().lines().toList();
-        assertThat(listed).hasSize(4);
+        assertThat(listed)
+                .hasSize(5)
+                .last()
+                .asString()
+                .contains("after the later events of its key");
         assertThat(listed.get(1)).contains("key-tea", "no price for tea");
         assertThat(events("show", "billing", listed.get(1).substring(0, 12)).output())
                 .contains("Dead-Queue: billing", "Message-Key: key-tea")

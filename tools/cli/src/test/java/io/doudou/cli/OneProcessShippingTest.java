@@ -146,6 +146,19 @@ class OneProcessShippingTest {
     }
 
     @Test
+    void aDatabaseThatTwoProfilesShareIsNamed() throws IOException {
+        var depot = original.copyTo(folder);
+        var database = "GDD_DB_URL=jdbc:postgresql://db.example.com/stock";
+        depot.append("stock/.env.prod", database);
+        depot.append("stock/.env.staging", database);
+        depot.append("stock/.env.trial", database + "_trial");
+
+        assertThat(depot.succeeds("prod", "stock", "svc render"))
+                .contains(".env.staging has the same GDD_DB_URL")
+                .doesNotContain(".env.trial");
+    }
+
+    @Test
     void aSettingWithThePrefixOfAServiceStopsTheSplit() throws IOException {
         var depot = original.copyTo(folder);
         depot.append(".env.prod", "STOCK__STOCK_CARRIER=post");

@@ -121,6 +121,18 @@ class LostValuesTest {
         assertThat(log.with("a part of details.labels,")).hasSize(1);
     }
 
+    @Test
+    void aPartialUpdateWithOnlyUnknownMembersIsRefused() throws Exception {
+        var response =
+                shop.send(
+                        "PATCH", "/owner", "{\"adress\":null}", "Content-Type", "application/json");
+
+        assertThat(response.statusCode()).isEqualTo(400);
+        assertThat(response.body()).contains("address, details");
+        patch("application/json", "{}");
+        patch("application/json", "{'address':null,'later':1}");
+    }
+
     private static void patch(String type, String body) throws Exception {
         assertThat(
                         shop.send("PATCH", "/owner", body.replace('\'', '"'), "Content-Type", type)

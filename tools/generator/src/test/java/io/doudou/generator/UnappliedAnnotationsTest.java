@@ -138,6 +138,25 @@ class UnappliedAnnotationsTest {
                         ":3 ", "call database.transaction", "an error from doudou.defaults 0.4.0");
     }
 
+    @Test
+    void anAccessRuleIsRefusedInAClassThatIsNoService() throws IOException {
+        var source =
+                Files.writeString(
+                        output.resolve("Refunds.java"),
+                        """
+                        package notes;
+                        import jakarta.annotation.security.RolesAllowed;
+                        class Refunds { @RolesAllowed("admin") void refund() {} }
+                        @org.springframework.stereotype.Service class Bean { @RolesAllowed("admin") void refund() {} }
+                        @io.doudou.service.HandledElsewhere(RolesAllowed.class) class Made { @RolesAllowed("admin") void refund() {} }
+                        """);
+        var compilation = Compilation.of(JAVAC, List.of(source), output, "-Adoudou.defaults=0.6.0");
+        assertThat(compilation.errors())
+                .singleElement()
+                .asString()
+                .contains(":3 ", "on the service's interface");
+    }
+
     private Compilation api(Compilation.Compiler compiler, String... options) throws IOException {
         var sources = new ArrayList<>(Compilation.files(SOURCES.resolve("api"), ".java"));
         sources.add(standIn("javax.annotation.security", "RolesAllowed", "METHOD", "String"));

@@ -42,7 +42,10 @@ record RowSecurity(Catalog catalog, boolean allowDrop) {
         var tenant = table.tenant();
         if (tenant.isPresent()
                 && policies.stream().noneMatch(it -> it.name().equals(LIMIT) && it.isForced())) {
-            if (stored.isPresent() && hasRowsOfNobody(stored.get(), tenant.get().name())) {
+            // With the policy of an earlier release, such rows are hidden already.
+            if (stored.isPresent()
+                    && !hasOurs
+                    && hasRowsOfNobody(stored.get(), tenant.get().name())) {
                 draft.refuse(
                         "%s has rows whose %s is null, which row security would hide from everyone: give them their tenant first"
                                 .formatted(table.name(), tenant.get().name()));

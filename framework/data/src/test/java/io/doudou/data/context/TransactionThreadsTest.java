@@ -37,6 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** What other threads may do beside a transaction. */
@@ -44,12 +46,16 @@ class TransactionThreadsTest {
 
     @AutoClose private Database database;
     private PostingDao postings;
+    private Settings settings;
 
     private void open(String defaults) {
-        var settings =
+        settings =
                 Settings.load(
-                        new String[0], Map.of("GDD_DEFAULTS", defaults), Path.of("no-such-folder"));
-        database = Database.of(settings.with(DatabaseOptions.URL, Databases.create(Dialect.H2)));
+                                new String[0],
+                                Map.of("GDD_DEFAULTS", defaults),
+                                Path.of("no-such-folder"))
+                        .with(DatabaseOptions.URL, Databases.create(Dialect.H2));
+        database = Database.of(settings);
         Tables.update(database, Posting.class);
         postings = PostingDao.of(database);
     }
@@ -61,6 +67,82 @@ class TransactionThreadsTest {
     private void writeAndFail(Way way) {
         way.run(this::write);
         throw new IllegalStateException("the work fails");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aThreadThatATransactionStartsMayReadButNotWrite(boolean isVirtual) {
+        open("0.6.0");
+
+        try (var pool =
+                isVirtual
+                        ? Executors.newVirtualThreadPerTaskExecutor()
+                        : Executors.newFixedThreadPool(1)) {
+            database.transaction(
+                    () -> {
+                        Bounded.joined(runAsync(() -> postings.get(1L), pool));
+                        assertThatThrownBy(() -> Bounded.joined(runAsync(this::write, pool)))
+                                .hasStackTraceContaining("a transaction has started");
+                    });
+            assertThat(postings.countAll()).isZero();
+
+            Bounded.joined(runAsync(this::write, pool));
+        }
+        assertThat(postings.countAll()).isOne();
+    }
+
+    @Test
+    void aThreadOfTheProgramAndOneAfterTheCommitWriteWithoutAWarning() {
+        open("0.6.0");
+        Executor threads = Thread::startVirtualThread;
+
+        try (var log = new LogLines(Database.class)) {
+            database.transaction(
+                    () -> {
+                        Bounded.joined(runAsync(() -> Caller.PROGRAM.run(this::write), threads));
+                        database.afterCommit(
+                                () -> Bounded.joined(runAsync(() -> postings.delete(1L), threads)));
+                    });
+            assertThat(log.with("a transaction has started")).isEmpty();
+        }
+        assertThat(postings.countAll()).isZero();
+    }
+
+    @Test
+    void earlierDefaultsLetAStartedThreadAndASecondObjectWriteWithAWarning() {
+        open("0.5.0");
+
+        try (var log = new LogLines(Database.class);
+                var second = Database.of(settings)) {
+            database.transaction(
+                    () -> {
+                        Bounded.joined(runAsync(this::write, Thread::startVirtualThread));
+                        PostingDao.of(second).insert(new Posting(2, 0));
+                    });
+            assertThat(log.with("a transaction has started")).hasSize(1);
+            assertThat(log.with("another Database object")).hasSize(1);
+        }
+        assertThat(postings.countAll()).isEqualTo(2);
+    }
+
+    @Test
+    void aSecondObjectOfTheDatabaseWritesBesideATransactionOnlyOnPurpose() {
+        open("0.6.0");
+
+        try (var second = Database.of(settings);
+                var other = Database.at(Databases.create(Dialect.H2))) {
+            Tables.update(other, Posting.class);
+            var twins = PostingDao.of(second);
+            database.transaction(
+                    () -> {
+                        assertThatThrownBy(() -> twins.insert(new Posting(1, 0)))
+                                .hasStackTraceContaining("another Database object");
+                        assertThat(twins.countAll()).isZero();
+                        second.unchecked(() -> twins.insert(new Posting(2, 0)));
+                        PostingDao.of(other).insert(new Posting(3, 0));
+                    });
+        }
+        assertThat(postings.countAll()).isOne();
     }
 
     @Test

@@ -142,6 +142,31 @@ abstract class UpdateRulesContract {
     }
 
     @Test
+    void aColumnThatMustNotBeNegativeIsLoweredOnlyBehindAFilterOnIt() {
+        for (var lowered :
+                List.of(
+                        STOCK.UNITS.minus(2),
+                        STOCK.UNITS.plus(-2),
+                        STOCK.UNITS.minus(STOCK.VERSION))) {
+            assertThatThrownBy(
+                            () ->
+                                    jooq.update(STOCK)
+                                            .set(STOCK.UNITS, lowered)
+                                            .where(FIRST)
+                                            .execute())
+                    .isInstanceOf(StatementRefused.class)
+                    .hasMessageContaining("UNITS.ge(amount)");
+        }
+
+        jooq.update(STOCK).set(STOCK.UNITS, STOCK.UNITS.plus(9)).where(FIRST).execute();
+        var less = STOCK.UNITS.minus(2);
+        stocks.updating().set(STOCK.UNITS, less).where(FIRST).and(STOCK.UNITS.gt(2)).execute();
+        database.unchecked(() -> stocks.updating().set(STOCK.UNITS, less).where(FIRST).execute());
+
+        assertThat(stocks.get(1L).orElseThrow().units()).isEqualTo(6);
+    }
+
+    @Test
     void eachUpdateRaisesTheVersionOnceAndFillsTheAuditColumns() {
         int count = 0;
         for (var update : updates()) {

@@ -73,6 +73,23 @@ class DetoursTest {
     }
 
     @Test
+    void aRecordOfOneTenantDoesNotUpdateTheRowsOfAll() {
+        open(Dialect.H2);
+        var notes = NoteDao.of(database);
+        var own = ACME.call(() -> notes.insert(Note.of(2, "a", "own")));
+        var coded = NoteTable.NOTE.CODE.eq("a");
+
+        Tenant.ALL.run(
+                () -> {
+                    assertThatThrownBy(() -> notes.updateWhere(coded, own))
+                            .hasMessageContaining("the rows of all");
+                    assertThat(notes.updateWhere(coded.and(NoteTable.NOTE.TENANT.eq("acme")), own))
+                            .isOne();
+                    assertThat(notes.updateWhere(coded, Note.of(0, "a", "all"))).isEqualTo(2);
+                });
+    }
+
+    @Test
     void aTableThatOnlyHasTheNameOfOneWithTenantsStaysOpen() throws SQLException {
         open(Dialect.H2);
         define("create table cart (id int)");

@@ -78,7 +78,10 @@ final class RoutedRequest {
         } else {
             found = parts.dispatcher().find(head.method(), target, headers);
             Negotiation.check(endpoint().route(), headers, head.hasBody());
-            if (head.bodyBytes() > "{}".length()) {
+            if (head.bodyBytes() > "{}".length()
+                    // A proxy may send an empty body in chunks, but gives it no type.
+                    || (head.bodyBytes() == RequestHead.UNKNOWN
+                            && headers.first(HeaderNames.CONTENT_TYPE).isPresent())) {
                 parts.dispatcher().checkBody(endpoint().route());
             }
         }

@@ -70,7 +70,9 @@ function deadLetters(queue, opened) {
       { title: "Size", type: "number", cell: (row) => bytes(row.bytes) },
       { title: "Action", type: "number", cell: ({ id }) => replayButton("Replay", queue, { id }) },
     ], deadLetters, ({ id }) => id);
-  return section(`Dead letters of ${queue.queue}`, [replays.outcome(JSON.stringify(queue)), loaded(source, list)],
+  const order = source.data?.deadLetters.some(({ key }) => key)
+    && h("p", null, "A replayed event comes after the later events of its key, and may overwrite them.");
+  return section(`Dead letters of ${queue.queue}`, [replays.outcome(JSON.stringify(queue)), order, loaded(source, list)],
     source.data?.deadLetters.length > 1 && h("details", { class: "confirm" },
       h("summary", { class: "button" }, "Replay all…"), replayButton("Deliver all of them again", queue, { all: "true" })));
 }

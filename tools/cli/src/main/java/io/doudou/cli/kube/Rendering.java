@@ -198,6 +198,7 @@ public final class Rendering {
         var warnings = new ArrayList<>(Manifests.warningsOfNewFile(fitted));
         warnings.addAll(settings.fileWarnings());
         warnings.addAll(own.misspelt());
+        new SharedDatabase(environment.home(), fitted).warning().ifPresent(warnings::add);
         system.ifPresent(it -> warnings.addAll(it.warningsOfAddresses(ownValues())));
         system.ifPresent(
                 it -> warnings.addAll(it.warningsOfAddressesIn(program.ownClasses().getFirst())));

@@ -1,5 +1,7 @@
 package io.doudou.generator.read;
 
+import static io.doudou.release.StricterRule.UNAPPLIED_DATA_ANNOTATIONS;
+
 import io.doudou.release.StricterRule;
 
 import java.util.ArrayList;
@@ -46,6 +48,10 @@ final class AnnotationAudit {
             Pattern.compile(
                     "(jakarta|javax|org\\.springframework)\\.transaction\\.(annotation\\.)?Transactional");
 
+    private static final Pattern ACCESS_RULES =
+            Pattern.compile(
+                    "jakarta\\.annotation\\.security\\.(RolesAllowed|DenyAll)|io\\.doudou\\.service\\.Authenticated");
+
     private final ReaderContext context;
     private final AnnotationLedger ledger;
     private final JsonAnnotations json;
@@ -68,25 +74,24 @@ final class AnnotationAudit {
     /** Audits the record of a table, which the DAO neither serializes nor validates. */
     void ofRow(TypeElement row) {
         audit(row, Site.of(root), AnnotationFamily.PERSISTENCE::equals);
-        ofDataAnnotations(row, CALLBACKS, AnnotationFamily.PERSISTENCE);
+        ofNames(row, CALLBACKS, AnnotationFamily.PERSISTENCE, UNAPPLIED_DATA_ANNOTATIONS);
     }
 
     /** Audits a class that is no bean, and implements no service. */
     void ofPlainClass() {
-        ofDataAnnotations(root, TRANSACTIONAL, AnnotationFamily.CONTAINER);
+        ofNames(root, TRANSACTIONAL, AnnotationFamily.CONTAINER, UNAPPLIED_DATA_ANNOTATIONS);
+        ofNames(root, ACCESS_RULES, AnnotationFamily.ACCESS_RULE, StricterRule.CLOSED_BY_DEFAULT);
     }
 
-    private void ofDataAnnotations(TypeElement type, Pattern names, AnnotationFamily family) {
+    private void ofNames(
+            TypeElement type, Pattern names, AnnotationFamily family, StricterRule rule) {
         for (var part : parts(type)) {
             for (var each : part.getAnnotationMirrors()) {
                 if (names.matcher(Annotations.name(each)).matches()
                         && !isHandledElsewhere(part, each)) {
                     var found =
                             new UnappliedAnnotation(each, each, family, Annotations.given(each));
-                    context.report(
-                            StricterRule.UNAPPLIED_DATA_ANNOTATIONS,
-                            site(part, Site.of(root)),
-                            found.message());
+                    context.report(rule, site(part, Site.of(root)), found.message());
                 }
             }
         }

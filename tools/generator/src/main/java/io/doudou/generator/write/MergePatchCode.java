@@ -8,6 +8,7 @@ import io.doudou.generator.model.Place;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
+import io.doudou.release.StricterRule;
 
 import java.util.HashSet;
 import java.util.List;
@@ -32,6 +33,9 @@ final class MergePatchCode {
     static CodeBlock of(Service service, Method method) {
         var checks = new MergePatchCode(service);
         for (var parameter : method.parameters()) {
+            if (parameter.place() == Place.BODY) {
+                checks.requireChange(parameter.use().value().type());
+            }
             if (parameter.place() == Place.BODY
                     && parameter.hints().mediaTypes().stream()
                             .noneMatch(type -> type.contains("merge-patch"))) {
@@ -39,6 +43,28 @@ final class MergePatchCode {
             }
         }
         return checks.code.build();
+    }
+
+    /** A mistyped name would be ignored, and its caller told that all is well. */
+    private void requireChange(Type type) {
+        var components =
+                type instanceof Type.RecordRef record
+                        ? service.record(record).components()
+                        : List.<Component>of();
+        if (!components.isEmpty()
+                && components.stream().allMatch(it -> it.use().type() instanceof Type.ChangeOf)) {
+            var names =
+                    components.stream()
+                            .flatMap(
+                                    it ->
+                                            Stream.concat(
+                                                    Stream.of(it.wireName()),
+                                                    it.otherWireNames().stream()));
+            code.addStatement(
+                    "input.checkChanges($L, $L)",
+                    StricterRule.MEANT_ROUTES.binds(service.options().defaults()),
+                    JavaTypes.literals(names));
+        }
     }
 
     private void add(Type type, List<String> path) {
