@@ -122,15 +122,26 @@ class LostValuesTest {
     }
 
     @Test
-    void aPartialUpdateWithOnlyUnknownMembersIsRefused() throws Exception {
-        var response =
-                shop.send(
-                        "PATCH", "/owner", "{\"adress\":null}", "Content-Type", "application/json");
-
-        assertThat(response.statusCode()).isEqualTo(400);
-        assertThat(response.body()).contains("address, details");
+    void aPartialUpdateWithOnlyUnknownMembersWarnsOrIsRefused() throws Exception {
         patch("application/json", "{}");
         patch("application/json", "{'address':null,'later':1}");
+        assertThat(log.with("would change nothing")).isEmpty();
+        patch("application/json", "{'adress':null}");
+        assertThat(log.with("would change nothing")).hasSize(1);
+
+        var compiled = Compiled.file(source(folder, SHOP), "-Adoudou.defaults=0.6.0");
+        try (var strict = ServedFixture.of(compiled, "shop.Shop", "shop.Shop$Served")) {
+            var response =
+                    strict.send(
+                            "PATCH",
+                            "/owner",
+                            "{\"adress\":null}",
+                            "Content-Type",
+                            "application/json");
+
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(response.body()).contains("address, details");
+        }
     }
 
     private static void patch(String type, String body) throws Exception {
