@@ -1,7 +1,7 @@
 package quotes;
 
+import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
-import com.github.benmanes.caffeine.cache.LoadingCache;
 
 import io.doudou.call.Tenant;
 import io.doudou.figure.Metric;
@@ -19,21 +19,23 @@ final class CachedPrices implements PriceService, PriceEvents, Resource {
     /** Each tenant may have prices of its own. */
     private record Key(Optional<Tenant> tenant, String product) {}
 
-    private final LoadingCache<Key, Long> cents;
+    private final PriceService prices;
+    private final Cache<Key, Long> cents;
 
     CachedPrices(PriceService prices, Duration age, Ticker clock) {
+        this.prices = prices;
         cents =
                 Caffeine.newBuilder()
                         .maximumSize(10_000)
                         .expireAfterWrite(age)
                         .ticker(clock::nanos)
                         .recordStats()
-                        .build(key -> prices.getCents(key.product()));
+                        .build();
     }
 
     @Override
     public long getCents(String product) {
-        return cents.get(new Key(Tenant.find(), product));
+        return cents.get(new Key(Tenant.find(), product), _ -> prices.getCents(product));
     }
 
     @Override

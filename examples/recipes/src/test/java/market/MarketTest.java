@@ -49,6 +49,14 @@ class MarketTest {
     }
 
     @Test
+    void aCallForAnotherMerchantIsDeniedAsInProduction() {
+        var bakery = Tenant.of("bakery");
+
+        assertThatThrownBy(() -> ada.run(() -> bakery.run(() -> orders.get(1))))
+                .hasMessageContaining("tenant.denied");
+    }
+
+    @Test
     void aPaymentIsCausedByTheUserAndATimeoutByTheProgram() {
         // region: timeout
         ada.run(() -> orders.place(new NewOrder("Sencha")));

@@ -613,12 +613,9 @@ public final class Application implements AutoCloseable, ServiceClients {
                 name,
                 part ->
                         (request, limit, shape) -> {
-                            var caller = CallScope.current().caller();
                             var target = clientOf(part.isEmpty() ? name : name + "-" + part);
-                            return caller.isKnown() && caller.authorization().isEmpty()
-                                    ? caller.withAuthorization(NeighbourClient.TEST_TOKEN)
-                                            .call(() -> target.send(request, limit, shape))
-                                    : target.send(request, limit, shape);
+                            return NeighbourClient.withTestToken(CallScope.current())
+                                    .call(() -> target.send(request, limit, shape));
                         },
                 settings,
                 ticker);

@@ -35,9 +35,17 @@ record NeighbourClient(
     /**
      * Stands for the token of a caller that a test has made up, and is passed on where a token is.
      */
-    static final String TEST_TOKEN = "Test caller";
+    private static final String TEST_TOKEN = "Test caller";
 
     private static final String AUTHORIZATION = "Authorization";
+
+    /** Gives a token to a caller that a test has made up. The tenant of the work stays. */
+    static CallScope withTestToken(CallScope scope) {
+        var caller = scope.caller();
+        return caller.isKnown() && caller.authorization().isEmpty()
+                ? Attribution.of(scope).in(scope.with(caller.withAuthorization(TEST_TOKEN)))
+                : scope;
+    }
 
     @Override
     public NodeResponse send(Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {

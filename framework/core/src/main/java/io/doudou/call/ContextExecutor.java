@@ -27,6 +27,7 @@ final class ContextExecutor implements Executor {
     private final Executor threads;
     private final Work ofCreator = Work.handOverCurrent(Handover.TASK);
     private volatile boolean isShared;
+    private volatile boolean hasHadStage;
     private volatile boolean hasWarned;
 
     ContextExecutor(Executor threads) {
@@ -49,6 +50,11 @@ final class ContextExecutor implements Executor {
     }
 
     private Work ofStage() {
+        // One stage may follow another tenant's future; more show a loop, or a field.
+        if (hasHadStage && isOfAnotherTenant()) {
+            isShared = true;
+        }
+        hasHadStage = true;
         if (!isShared && (!ofCreator.isEmpty() || Work.current().isEmpty())) {
             return ofCreator;
         }
@@ -58,6 +64,11 @@ final class ContextExecutor implements Executor {
             System.getLogger(Parallel.class.getName()).log(Level.WARNING, UNKNOWN_OWNER);
         }
         throw new RejectedExecutionException(UNKNOWN_OWNER);
+    }
+
+    private boolean isOfAnotherTenant() {
+        var tenant = Tenant.find();
+        return tenant.isPresent() && !ofCreator.call(() -> Tenant.find().equals(tenant));
     }
 
     private Work ofSubmitter() {

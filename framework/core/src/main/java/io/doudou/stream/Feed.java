@@ -3,6 +3,7 @@ package io.doudou.stream;
 import io.doudou.api.Api;
 import io.doudou.call.Tenant;
 
+import java.lang.System.Logger.Level;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,6 +38,7 @@ public final class Feed<T> {
 
     private final int buffer;
     private final Map<Optional<Tenant>, Set<FeedWatcher<T>>> watchers = new ConcurrentHashMap<>();
+    private volatile boolean hasWarned;
 
     /** A feed that buffers 256 values for each watcher. */
     public Feed() {
@@ -61,7 +63,20 @@ public final class Feed<T> {
         if (tenant.isPresent()) {
             watchers.getOrDefault(Optional.<Tenant>empty(), Set.of())
                     .forEach(watcher -> watcher.refuse(value));
+        } else if (!hasWarned && watchers.keySet().stream().anyMatch(Feed::isOneTenant)) {
+            hasWarned = true;
+            System.getLogger(Feed.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "a value of {0} was put into a feed without a tenant, so it reaches no"
+                                    + " tenant that watches: put it, or publish its event, in"
+                                    + " Tenant.of(id).run(...)",
+                            value.getClass().getName());
         }
+    }
+
+    private static boolean isOneTenant(Optional<Tenant> key) {
+        return key.isPresent() && !key.get().equals(Tenant.ALL);
     }
 
     /** As {@link #watch(Predicate, Supplier)}, without first values. */

@@ -3,6 +3,7 @@ package io.doudou.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.doudou.call.once.OnceScope;
@@ -79,6 +80,35 @@ class ParallelTest {
 
         assertThatThrownBy(unclear::get).hasMessageContaining("create it where you add the stage");
         assertThat(clear.get()).isEqualTo(ADA);
+    }
+
+    @Test
+    void anExecutorOfOneTenantRejectsTheStagesOfTheNext() throws Exception {
+        var acme = Tenant.of("acme");
+        var kept = acme.call(Parallel::executor);
+        Supplier<CompletableFuture<Tenant>> stage =
+                () -> completedFuture(1).thenApplyAsync(_ -> Tenant.current(), kept);
+
+        assertThat(acme.call(stage::get).get()).isEqualTo(acme);
+        assertThatThrownBy(() -> Tenant.of("bolt").call(stage::get).get())
+                .hasMessageContaining("create it where you add the stage");
+    }
+
+    @Test
+    void aStageKeepsItsTenantAfterTheFutureOfAnother() throws Exception {
+        var rate = new CompletableFuture<Integer>();
+        var stage =
+                Tenant.of("acme")
+                        .call(
+                                () -> {
+                                    var own = Parallel.executor();
+                                    return rate.thenApplyAsync(it -> it, own)
+                                            .thenApplyAsync(_ -> Tenant.current(), own);
+                                });
+
+        Tenant.of("bolt").run(() -> rate.complete(1));
+
+        assertThat(stage.get()).isEqualTo(Tenant.of("acme"));
     }
 
     @Test

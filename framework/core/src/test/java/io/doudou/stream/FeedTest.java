@@ -7,7 +7,9 @@ import io.doudou.call.Tenant;
 
 import org.junit.jupiter.api.Test;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.logging.Logger;
 
 /** A feed reaches the watchers that may see a value, and tells those that have missed one. */
 class FeedTest {
@@ -48,6 +50,25 @@ class FeedTest {
 
             assertThat(List.of(own.next(), staff.next(), staff.next())).containsExactly(2, 1, 2);
             assertThatThrownBy(without::next).hasMessageContaining("tenant.missing");
+        }
+    }
+
+    @Test
+    void aValueWithoutATenantIsReportedOnceIfATenantWatches() {
+        var warnings = new ArrayList<String>();
+        var log = Logger.getLogger(Feed.class.getName());
+        log.setFilter(line -> !warnings.add(line.getMessage()));
+        try (var _ = Tenant.ALL.call(() -> feed.watch(_ -> false))) {
+            feed.put(1);
+            assertThat(warnings).isEmpty();
+
+            try (var _ = Tenant.of("a").call(() -> feed.watch(_ -> true))) {
+                feed.put(2);
+                feed.put(3);
+            }
+            assertThat(warnings).singleElement().asString().contains("Tenant.of(id).run");
+        } finally {
+            log.setFilter(null);
         }
     }
 

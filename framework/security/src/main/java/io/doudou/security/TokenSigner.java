@@ -121,10 +121,11 @@ public final class TokenSigner {
         claims.put("exp", now.plus(lifetime).getEpochSecond());
         claims.put("jti", UUID.randomUUID().toString());
         var own = new HashMap<>(caller.claims());
-        caller.tenant()
-                .ifPresent(
-                        tenant ->
-                                checkReplaced(own.put(requireTenantClaim(), tenant.id()), tenant));
+        var tenant = caller.tenant().orElse(null);
+        if (tenant != null) {
+            checkReplaced(own.put(requireTenantClaim(), tenant.id()), tenant);
+            checkRoles(caller, tenant);
+        }
         return OwnClaims.merged(own, claims);
     }
 
@@ -135,9 +136,27 @@ public final class TokenSigner {
                 || claim.equals(CallScope.current().caller().claims().get(tenantClaim))) {
             return;
         }
-        var problem =
+        report(
                 "the claim %s names another tenant than the caller has: choose the tenant with withTenant, and remove the claim"
-                        .formatted(tenantClaim);
+                        .formatted(tenantClaim));
+    }
+
+    /** The administrator of one tenant would become that of the next. */
+    @SuppressWarnings("ReferenceEquality") // Equal roles that withRoles has set are another object.
+    private void checkRoles(Caller caller, Tenant tenant) {
+        var login = CallScope.current().caller();
+        if (!caller.roles().isEmpty()
+                && caller.roles() == login.roles()
+                && caller.claims() == login.claims()
+                && login.tenant().filter(own -> !own.equals(tenant)).isPresent()) {
+            report(
+                    "the token would give the caller's roles in its present tenant to another: name"
+                            + " those that it has there, as in Caller.named(name).withRoles(roles)"
+                            + ".withTenant(tenant)");
+        }
+    }
+
+    private void report(String problem) {
         if (isStrict) {
             throw new IllegalArgumentException(problem);
         }

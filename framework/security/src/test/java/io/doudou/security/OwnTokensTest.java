@@ -75,7 +75,7 @@ class OwnTokensTest {
     }
 
     @Test
-    void aClaimCannotContradictTheTenantOfItsCaller() {
+    void aChangeOfTenantKeepsNeitherTheOldClaimNorTheOldRoles() {
         var node =
                 services.application(
                         Map.of(
@@ -97,7 +97,11 @@ class OwnTokensTest {
                                             tokens.sign(
                                                     login.withClaims(Map.of("org", "bolt")), HOUR))
                             .hasMessageContaining("choose the tenant with withTenant");
-                    var token = tokens.sign(login.withTenant(Tenant.of("bolt")), HOUR);
+                    var moved = login.withTenant(Tenant.of("bolt"));
+                    assertThatThrownBy(() -> tokens.sign(moved, HOUR))
+                            .hasMessageContaining("roles in its present tenant");
+                    assertThat(tokens.sign(login, HOUR)).isNotEmpty();
+                    var token = tokens.sign(moved.withRoles("reader"), HOUR);
                     assertThat(Base64.getUrlDecoder().decode(token.split("\\.")[1]))
                             .asString(UTF_8)
                             .contains("\"org\":\"bolt\"");

@@ -203,6 +203,20 @@ class EnvironmentsTest {
                 .startsWith("{\"version\":2,");
     }
 
+    @Test
+    void anUndoNamesASettingThatTheSecretHasReplacedSince() throws IOException {
+        var clone = early.copyTo(folder.resolve("hidden"));
+        var place = new DepotNamespace(cluster, kubelet, "hidden", "prod");
+        place.succeeds(clone, "stock", "deploy");
+        clone.edit("stock/.env.prod", "STOCK_CARRIER=prod", "STOCK_CARRIER=ship");
+        clone.succeeds("prod", "stock", "svc render");
+        place.succeeds(clone, "stock", "deploy");
+        place.kubectl("patch secret stock -p {\"stringData\":{\"STOCK_CARRIER\":\"rail\"}}");
+
+        assertThat(place.succeeds(clone, "stock", "deploy --undo"))
+                .contains("keep the later value of STOCK_CARRIER from the Secret stock");
+    }
+
     private static String secret(DepotNamespace place, String name, String key) {
         var value = place.kubectl("get secret %s -o jsonpath={.data.%s}".formatted(name, key));
         return new String(Base64.getDecoder().decode(value.strip()), UTF_8);

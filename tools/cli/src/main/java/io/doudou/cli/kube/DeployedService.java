@@ -409,6 +409,11 @@ public final class DeployedService {
         names.removeIf(it -> live.json().at("data", it).equals(earlier.json().at("data", it)));
         if (!names.isEmpty()) {
             terminal.warning("these settings go back, too: " + String.join(", ", names));
+            if (file.isRendered() && file.settings().importsSecret()) {
+                var secret = StoredKeys.read(service, kubectl).json();
+                var own = new PodSecrets.Change(service, secret, Map.of());
+                new StaleSecrets(own, kubectl, terminal).warnOfHidden(earlier);
+            }
         }
     }
 

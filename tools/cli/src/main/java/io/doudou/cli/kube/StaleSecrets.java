@@ -41,6 +41,21 @@ record StaleSecrets(Change own, Kubectl kubectl, Terminal terminal) {
         }
     }
 
+    /** Names the settings of an earlier revision that the Secret has come to replace since. */
+    void warnOfHidden(KubeObject restored) {
+        var data = restored.json().at("data");
+        var hiding =
+                data.members().keySet().stream()
+                        .filter(key -> own.had(key) && hides(key, data.at(key).text()))
+                        .sorted()
+                        .toList();
+        if (!hiding.isEmpty()) {
+            terminal.warning(
+                    "the pods keep the later value of %s from the Secret %s; for the earlier one, run this and restart them: %s"
+                            .formatted(String.join(", ", hiding), own.name(), deletion(hiding)));
+        }
+    }
+
     private boolean hides(String key, String plain) {
         return !plain.isEmpty() && !plain.equals(own.values().getOrDefault(key, own.present(key)));
     }
