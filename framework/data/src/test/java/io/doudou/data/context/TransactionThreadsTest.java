@@ -48,6 +48,9 @@ class TransactionThreadsTest {
     private PostingDao postings;
     private Settings settings;
 
+    /** A task that javac cannot follow, as that of another class. */
+    private final Runnable task = this::write;
+
     private void open(String defaults) {
         settings =
                 Settings.load(
@@ -81,7 +84,7 @@ class TransactionThreadsTest {
             database.transaction(
                     () -> {
                         Bounded.joined(runAsync(() -> postings.get(1L), pool));
-                        assertThatThrownBy(() -> Bounded.joined(runAsync(this::write, pool)))
+                        assertThatThrownBy(() -> Bounded.joined(runAsync(task, pool)))
                                 .hasStackTraceContaining("a transaction has started");
                     });
             assertThat(postings.countAll()).isZero();
@@ -99,7 +102,7 @@ class TransactionThreadsTest {
         try (var log = new LogLines(Database.class)) {
             database.transaction(
                     () -> {
-                        Bounded.joined(runAsync(() -> Caller.PROGRAM.run(this::write), threads));
+                        Bounded.joined(runAsync(() -> Caller.PROGRAM.run(task), threads));
                         database.afterCommit(
                                 () -> Bounded.joined(runAsync(() -> postings.delete(1L), threads)));
                     });
@@ -116,7 +119,7 @@ class TransactionThreadsTest {
                 var second = Database.of(settings)) {
             database.transaction(
                     () -> {
-                        Bounded.joined(runAsync(this::write, Thread::startVirtualThread));
+                        Bounded.joined(runAsync(task, Thread::startVirtualThread));
                         PostingDao.of(second).insert(new Posting(2, 0));
                     });
             assertThat(log.with("a transaction has started")).hasSize(1);
