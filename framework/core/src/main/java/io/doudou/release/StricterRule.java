@@ -263,8 +263,8 @@ public enum StricterRule {
                     + " write"),
     TRANSACTIONS_ACROSS_THREADS(
             "0.6.0",
-            "at run time: a write of a thread that an open transaction has started or given its"
-                    + " call scope, or of a second Database object; Uninterruptible joins the"
+            "at run time: a write of a virtual thread that an open transaction has started or given"
+                    + " its call scope, or of a second Database object; Uninterruptible joins the"
                     + " transaction; a write or Caller.current() in a parallel stream or a future"
                     + " without an executor"),
     CLOSED_TENANTS(

@@ -26,33 +26,69 @@ final class Decrements {
 
     private Decrements() {}
 
-    /** Whether it lowers a column that must not be negative, and the filter ignores that column. */
+    /** Whether it lowers a column that must not be negative, and the filter does not keep it so. */
     static boolean isUnguarded(
             Assignment assignment, @Nullable Table<?> changed, @Nullable Condition where) {
         var target = assignment.target();
-        return lowers(target, assignment.value())
-                && assignment
-                        .table(changed)
-                        .flatMap(table -> table.declaration(target))
-                        .filter(column -> refusesNegatives(column, target.getType()))
+        var amount = amount(target, assignment.value());
+        var table = assignment.table(changed).orElse(null);
+        if (amount <= 0 || table == null) {
+            return false;
+        }
+        return table.declaration(target)
+                        .filter(it -> refusesNegatives(it, target.getType()))
                         .isPresent()
-                && (where == null || !Conditions.mentions(where, target.getName()));
+                && (where == null || !new Guard(table, target, amount).isIn(where));
     }
 
-    private static boolean lowers(Field<?> target, @Nullable Field<?> value) {
+    /** By how much it lowers the column; NaN if the database computes that. */
+    private static double amount(Field<?> target, @Nullable Field<?> value) {
         return switch (value) {
-            case QOM.Sub<?> difference ->
-                    difference.$arg1().equals(target) && sign(difference.$arg2()) > 0;
-            case QOM.Add<?> sum -> sum.$arg1().equals(target) && sign(sum.$arg2()) < 0;
-            case null, default -> false;
+            case QOM.Sub<?> difference when difference.$arg1().equals(target) ->
+                    number(difference.$arg2());
+            case QOM.Add<?> sum when sum.$arg1().equals(target) && number(sum.$arg2()) < 0 ->
+                    -number(sum.$arg2());
+            case null, default -> 0;
         };
     }
 
-    /** An expression counts as positive. */
-    private static double sign(Field<?> operand) {
+    private static double number(Field<?> operand) {
         return operand instanceof Param<?> given && given.getValue() instanceof Number number
-                ? Math.signum(number.doubleValue())
-                : 1;
+                ? number.doubleValue()
+                : Double.NaN;
+    }
+
+    /** A condition on the column counts unless it is known to let too small a value pass. */
+    private record Guard(RecordTable<?> table, Field<?> target, double amount) {
+
+        boolean isIn(Condition where) {
+            return switch (where) {
+                case QOM.And both -> isIn(both.$arg1()) || isIn(both.$arg2());
+                case QOM.Or either -> isIn(either.$arg1()) && isIn(either.$arg2());
+                case QOM.Eq<?> equal when isVersion(equal.$arg1()) -> true;
+                case QOM.Ge<?> least when least.$arg1().equals(target) ->
+                        covers(number(least.$arg2()));
+                case QOM.Gt<?> above when above.$arg1().equals(target) ->
+                        covers(number(above.$arg2()) + step());
+                case QOM.Le<?> most when most.$arg1().equals(target) -> false;
+                case QOM.Lt<?> below when below.$arg1().equals(target) -> false;
+                case QOM.Ne<?> _, QOM.IsNotNull _ -> false;
+                case Condition other -> Conditions.mentions(other, target.getName());
+            };
+        }
+
+        /** The program has read that version of the row, and could check it. */
+        private boolean isVersion(Field<?> field) {
+            return table.declaration(field).filter(it -> it.is(Column.Trait.VERSION)).isPresent();
+        }
+
+        private boolean covers(double least) {
+            return Double.isNaN(least) || Double.isNaN(amount) || least >= amount;
+        }
+
+        private int step() {
+            return target.getType() == BigDecimal.class ? 0 : 1;
+        }
     }
 
     @SuppressWarnings("unchecked") // The value has the column's type.

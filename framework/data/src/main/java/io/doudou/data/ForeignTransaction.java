@@ -43,19 +43,19 @@ record ForeignTransaction(Session session, Handover way, boolean isStrict) imple
     void check(StatementListener.Execution execution, Connections connections) throws SQLException {
         if (mayWrite(execution.sql(), connections.dialect())) {
             if (refuses(ESCAPES, connections)) {
-                throw new SQLException(ESCAPES);
+                throw connections.callSiteWarnings().refusal(ESCAPES);
             }
         } else if (way == Handover.TASK
                 && callsUnknownFunction(execution, connections.dialect())
                 && refuses(FUNCTION, connections)) {
-            throw new SQLException(FUNCTION);
+            throw connections.callSiteWarnings().refusal(FUNCTION);
         }
     }
 
     /** Refuses an action that would run at once, and not after this transaction's commit. */
     void checkAfterCommit(Connections connections) {
         if (refuses(ACTION, connections)) {
-            throw new StatementRefused(ACTION, null);
+            throw new StatementRefused(ACTION, connections.callSiteWarnings().refusal(ACTION));
         }
     }
 
@@ -70,21 +70,15 @@ record ForeignTransaction(Session session, Handover way, boolean isStrict) imple
 
     /** A task is also refused after the transaction's end, or a race would decide. */
     private boolean refuses(String reason, Connections connections) {
-        boolean isTask = way == Handover.TASK;
-        if (!isTask && !session.isOpen()) {
-            return false;
+        if (way == Handover.TASK) {
+            return true;
         }
-        boolean refuses = isTask || isStrict;
-        // The exception may go into a future that the program never reads.
-        connections
-                .callSiteWarnings()
-                .warn(
-                        refuses
-                                ? reason
-                                : reason
-                                        + " (it joins or is refused from doudou.defaults 0.6.0"
-                                        + " on)");
-        return refuses;
+        if (session.isOpen() && !isStrict) {
+            connections
+                    .callSiteWarnings()
+                    .warn(reason + " (it joins or is refused from doudou.defaults 0.6.0 on)");
+        }
+        return session.isOpen() && isStrict;
     }
 
     static boolean mayWrite(String sql, Dialect dialect) {

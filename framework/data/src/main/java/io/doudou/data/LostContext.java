@@ -46,12 +46,11 @@ record LostContext(Connections connections, boolean isStrict) implements Stateme
     @Override
     public Run begin(Execution execution) throws SQLException {
         if (ForeignTransaction.mayWrite(execution.sql(), connections.dialect())) {
-            // The exception may go into a future that the program never reads.
-            var note = isStrict ? "" : " (an error from doudou.defaults 0.6.0 on)";
-            connections.callSiteWarnings().warn(PROBLEM + note);
+            var warnings = connections.callSiteWarnings();
             if (isStrict) {
-                throw new SQLException(PROBLEM);
+                throw warnings.refusal(PROBLEM);
             }
+            warnings.warn(PROBLEM + " (an error from doudou.defaults 0.6.0 on)");
         }
         return _ -> {};
     }

@@ -56,19 +56,22 @@ final class StartedThreads implements StatementListener {
         return scope.requestId().isEmpty() && !scope.hasCaller() && starter.get() != null;
     }
 
-    /** After the transaction's end, the thread may do other work, so it only gets a warning. */
+    /**
+     * The thread of a pool may work for another request, and so may any thread after the
+     * transaction's end. These only get a warning.
+     */
     @Override
     public Run begin(Execution execution) throws SQLException {
         if (ForeignTransaction.mayWrite(execution.sql(), connections.dialect())) {
             var known = starter.get();
             var session = known == null ? null : known.get();
-            boolean escapes = session != null && session.isOpen();
-            // The exception may go into a future that the program never reads.
-            var note = escapes && !isStrict ? " (an error from doudou.defaults 0.6.0 on)" : "";
-            connections.callSiteWarnings().warn(PROBLEM + note);
+            boolean escapes =
+                    Thread.currentThread().isVirtual() && session != null && session.isOpen();
+            var warnings = connections.callSiteWarnings();
             if (escapes && isStrict) {
-                throw new SQLException(PROBLEM);
+                throw warnings.refusal(PROBLEM);
             }
+            warnings.warn(PROBLEM + (escapes ? " (an error from doudou.defaults 0.6.0 on)" : ""));
         }
         return _ -> {};
     }

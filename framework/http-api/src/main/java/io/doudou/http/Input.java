@@ -292,35 +292,31 @@ public final class Input {
     }
 
     /**
-     * Refuses a partial update that has members, but none of these names.
+     * Refuses a partial update with a mistyped member in the object at this path.
      *
      * @param refuses false if earlier defaults allow it
+     * @param changes the names of its {@code Change} components
+     * @param others those of its other components
      */
-    public void checkChanges(boolean refuses, String... names) {
-        if (!textType.isEmpty()
-                || !(request.body() instanceof Body.Bytes body)
-                || body.isEmpty()
-                || body.message() != null) {
-            return;
+    public void checkChanges(
+            boolean refuses, List<String> path, List<String> changes, List<String> others) {
+        if (textType.isEmpty()
+                && request.body() instanceof Body.Bytes body
+                && !body.isEmpty()
+                && body.message() == null
+                && valueAt(body, path) instanceof Map<?, ?> members) {
+            new PartialUpdate(changes, others).check(members.keySet(), refuses);
         }
+    }
+
+    private static @Nullable Object valueAt(Body.Bytes body, List<String> path) {
         var value =
                 Decoding.<@Nullable Object, RuntimeException>chargedBriefly(
                         () -> DeepObjects.parse(body.content(), ""));
-        if (value instanceof Map<?, ?> members
-                && !members.isEmpty()
-                && members.keySet().stream()
-                        .map(String::valueOf)
-                        .noneMatch(sent -> Arrays.stream(names).anyMatch(sent::equalsIgnoreCase))) {
-            var problem =
-                    "The body would change nothing, because it has none of the members "
-                            + String.join(", ", names)
-                            + ".";
-            if (refuses) {
-                throw new Fault(400, "body.malformed", problem);
-            }
-            System.getLogger(Input.class.getName())
-                    .log(Level.WARNING, problem + " (a 400 from doudou.defaults 0.6.0 on)");
+        for (var name : path) {
+            value = value instanceof Map<?, ?> members ? members.get(name) : null;
         }
+        return value;
     }
 
     /** Warns if the body is a JSON Merge Patch with an object at this path, which is not merged. */
@@ -330,13 +326,7 @@ public final class Input {
                 || body.isEmpty()) {
             return;
         }
-        var value =
-                Decoding.<@Nullable Object, RuntimeException>chargedBriefly(
-                        () -> DeepObjects.parse(body.content(), ""));
-        for (var name : path) {
-            value = value instanceof Map<?, ?> members ? members.get(name) : null;
-        }
-        if (value instanceof Map) {
+        if (valueAt(body, List.of(path)) instanceof Map) {
             System.getLogger(Input.class.getName())
                     .log(
                             Level.WARNING,

@@ -4,6 +4,7 @@ import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
+import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
 import com.sun.source.util.TreePath;
@@ -28,13 +29,28 @@ import javax.lang.model.element.TypeElement;
 /**
  * Reports a task that a transaction gives to another thread, and that writes. At run time, nothing
  * shows a thread of the program's own. This sees what one class says: the lambda of {@code
- * database.transaction}, and the methods of the class that it calls.
+ * database.transaction}, and the methods of the class that it calls. It also reports a write on the
+ * common pool, whose refusal at run time may end in a future that nothing reads.
  */
 final class EscapingWrites extends BodyScanner {
 
     private static final String PROBLEM =
             "this task writes on another thread, so a rollback of its transaction would not undo"
                     + " it: let it return its result, or start it in database.afterCommit";
+
+    private static final String ON_COMMON_POOL =
+            "this task writes in a parallel stream, or in a future without an executor, where it"
+                + " has no caller and no transaction: write on this thread, or give the task to"
+                + " Parallel.executor(); for work of the program itself, use Caller.PROGRAM.run";
+
+    private static final Pattern STARTS_FUTURE =
+            Pattern.compile("java\\.util\\.concurrent\\.CompletableFuture\\.(run|supply)Async");
+
+    private static final Pattern IS_PARALLEL =
+            Pattern.compile("java\\.util\\.[\\w.]+\\.parallel(Stream)?");
+
+    private static final Pattern GIVES_CONTEXT =
+            Pattern.compile("io\\.doudou\\.call\\.\\w+\\.(run|call)|.*\\.transaction(Result)?");
 
     private static final String DATABASE = "io.doudou.data.Database.";
 
@@ -67,7 +83,48 @@ final class EscapingWrites extends BodyScanner {
             }
             return null;
         }
+        if (usesCommonPool(call) && writesWithoutContext()) {
+            report(isError, ON_COMMON_POOL, call);
+        }
         return super.visitMethodInvocation(call, null);
+    }
+
+    private boolean usesCommonPool(MethodInvocationTree call) {
+        var name = nameOf(getCurrentPath());
+        return STARTS_FUTURE.matcher(name).matches()
+                ? call.getArguments().size() == 1
+                : name.startsWith("java.util.stream.")
+                        && isParallel(getCurrentPath())
+                        && !hasOwnPool();
+    }
+
+    /** Whether an earlier call of the chain has made the stream parallel. */
+    private boolean isParallel(TreePath call) {
+        if (call.getLeaf() instanceof MethodInvocationTree invocation
+                && invocation.getMethodSelect() instanceof MemberSelectTree select) {
+            var earlier = new TreePath(new TreePath(call, select), select.getExpression());
+            var name = nameOf(earlier);
+            return IS_PARALLEL.matcher(name).matches()
+                    || (name.startsWith("java.util.stream.")
+                            && !name.endsWith(".sequential")
+                            && isParallel(earlier));
+        }
+        return false;
+    }
+
+    /** A parallel stream runs in the pool of its task. */
+    private boolean hasOwnPool() {
+        return getCurrentPath().getCompilationUnit().toString().contains("ForkJoinPool");
+    }
+
+    private boolean writesWithoutContext() {
+        var names =
+                tasksOf(getCurrentPath()).stream()
+                        .flatMap(it -> callsIn(it).stream())
+                        .map(this::nameOf)
+                        .toList();
+        return names.stream().anyMatch(WRITES.asMatchPredicate())
+                && names.stream().noneMatch(GIVES_CONTEXT.asMatchPredicate());
     }
 
     private static List<TreePath> tasksOf(TreePath start) {

@@ -33,7 +33,7 @@ class LostValuesTest {
                 record Search(String text, @Default("20") int size) {}
                 record Address(Optional<String> city, Optional<String> street) {}
                 record Details(Change<String> name, Change<Map<String, String>> labels) {}
-                record Edit(Change<Optional<Address>> address, Change<Details> details) {}
+                record Edit(Optional<Integer> version, Change<Optional<Address>> address, Change<Details> details) {}
 
                 String getItems(Optional<Filter> filter);
                 String getHits(Optional<Search> search);
@@ -142,6 +142,25 @@ class LostValuesTest {
             assertThat(response.statusCode()).isEqualTo(400);
             assertThat(response.body()).contains("address, details");
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{'details':{},'adress':null}",
+                "{'details':{'nmae':'a','labels':{}}}",
+                "{'version':1,'title':'a'}"
+            })
+    void aMistypedMemberIsFoundBesideOthersAndInAPart(String body) throws Exception {
+        patch("application/json", "{'id':1,'version':1,'details':{'name':'a','names':[]}}");
+        assertThat(log.with("a 400 from")).isEmpty();
+
+        patch("application/json", body);
+
+        assertThat(log.with("a 400 from"))
+                .singleElement()
+                .asString()
+                .containsPattern("mean (address|name)|members address, details");
     }
 
     private static void patch(String type, String body) throws Exception {

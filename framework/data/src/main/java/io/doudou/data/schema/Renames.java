@@ -131,7 +131,9 @@ final class Renames {
             return Optional.of("the record of " + table + " has no column " + name);
         }
         if (stored.get().column(name).isPresent() || renamed.containsValue(to.get().name())) {
-            return Optional.of("there is a column " + table + "." + name + " already");
+            return Optional.of(
+                    "there is a column %s.%s already; if a migration that has not shipped adds it, delete that file first"
+                            .formatted(table, name));
         }
         if (record.get().column(old).isPresent()) {
             return Optional.of("the record of " + table + " still has the column " + old);

@@ -21,6 +21,8 @@ public final class PureQueries {
                     count sum avg min max abs round floor ceil mod row_number rank dense_rank lag lead
                     lower upper trim concat replace substring length char_length extract date_trunc now current_timestamp
                     array_agg string_agg group_concat json_agg jsonb_agg json_build_array jsonb_build_array
+                    to_char to_date to_timestamp date date_part date_format datediff age year month day ifnull if
+                    split_part left right lpad rpad ltrim rtrim substr position concat_ws power sqrt sign trunc bool_and bool_or
                     json_array json_arrayagg json_object json_extract json_merge_preserve
                     """
                             .strip()

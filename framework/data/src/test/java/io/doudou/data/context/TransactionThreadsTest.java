@@ -72,24 +72,40 @@ class TransactionThreadsTest {
         throw new IllegalStateException("the work fails");
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void aThreadThatATransactionStartsMayReadButNotWrite(boolean isVirtual) {
+    @Test
+    void aVirtualThreadOfATransactionMayReadAndEachRefusedWriteIsLogged() {
         open("0.6.0");
 
-        try (var pool =
-                isVirtual
-                        ? Executors.newVirtualThreadPerTaskExecutor()
-                        : Executors.newFixedThreadPool(1)) {
+        try (var log = new LogLines(Database.class);
+                var pool = Executors.newVirtualThreadPerTaskExecutor()) {
             database.transaction(
                     () -> {
                         Bounded.joined(runAsync(() -> postings.get(1L), pool));
-                        assertThatThrownBy(() -> Bounded.joined(runAsync(task, pool)))
-                                .hasStackTraceContaining("a transaction has started");
+                        for (int i = 0; i < 2; i++) {
+                            assertThatThrownBy(() -> Bounded.joined(runAsync(task, pool)))
+                                    .hasStackTraceContaining("a transaction has started");
+                        }
                     });
             assertThat(postings.countAll()).isZero();
+            assertThat(log.with("SEVERE refused: this write runs on a thread that")).hasSize(2);
 
-            Bounded.joined(runAsync(this::write, pool));
+            Bounded.joined(runAsync(task, pool));
+        }
+        assertThat(postings.countAll()).isOne();
+    }
+
+    @Test
+    void aPoolThatGrowsInATransactionStillWritesForOthersWithAWarning() {
+        open("0.6.0");
+
+        try (var log = new LogLines(Database.class);
+                var pool = Executors.newFixedThreadPool(1)) {
+            database.transaction(() -> Bounded.joined(runAsync(task, pool)));
+
+            assertThat(log.with("a transaction has started"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("WARNING");
         }
         assertThat(postings.countAll()).isOne();
     }
@@ -172,7 +188,7 @@ class TransactionThreadsTest {
         open("0.5.0");
 
         try (var log = new LogLines(Database.class)) {
-            Bounded.joined(runAsync(this::write));
+            Bounded.joined(runAsync(task));
             assertThat(log.with("parallel stream")).hasSize(1);
         }
         assertThat(postings.countAll()).isOne();

@@ -53,6 +53,30 @@ class EscapingWritesTest {
     }
 
     @Test
+    void aWriteOnTheCommonPoolIsAnErrorUnlessItsTaskHasAContext() {
+        var ids = "java.util.List.of(1L)";
+        assertThat(
+                        compile(
+                                "0.6.0",
+                                "CompletableFuture.runAsync(this::free);",
+                                ids + ".parallelStream().distinct().forEach(rooms()::delete);"))
+                .hasSize(2)
+                .allMatch(it -> it.matches("ERROR .* this task writes in a parallel stream.*"));
+        assertThat(
+                        compile(
+                                "0.6.0",
+                                "CompletableFuture.runAsync(this::free, pool);",
+                                "CompletableFuture.runAsync(() ->"
+                                        + " io.doudou.call.Caller.PROGRAM.run(this::free));",
+                                "CompletableFuture.runAsync(() -> database.transaction(() -> {"
+                                        + " free(); }));",
+                                ids
+                                        + ".parallelStream().map(rooms()::get).toList().stream().forEach(it"
+                                        + " -> free());"))
+                .isEmpty();
+    }
+
+    @Test
     void earlierDefaultsWarn() {
         assertThat(compile("0.5.0", inTransaction("pool.execute(this::free);")))
                 .singleElement()

@@ -35,6 +35,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.function.ToIntFunction;
 
 /** The rules of a table hold in the statements of jOOQ. */
 abstract class UpdateRulesContract {
@@ -164,6 +165,37 @@ abstract class UpdateRulesContract {
         database.unchecked(() -> stocks.updating().set(STOCK.UNITS, less).where(FIRST).execute());
 
         assertThat(stocks.get(1L).orElseThrow().units()).isEqualTo(6);
+    }
+
+    @Test
+    void aFilterGuardsASubtractionOnlyIfItLeavesEnough() {
+        var units = STOCK.UNITS;
+        ToIntFunction<Condition> lower =
+                filter ->
+                        stocks.updating()
+                                .set(units, units.minus(5000))
+                                .where(FIRST, filter)
+                                .execute();
+
+        for (var weak :
+                List.of(
+                        units.gt(0),
+                        units.ge(4999),
+                        units.le(5000),
+                        units.isNotNull(),
+                        units.ge(5000).or(FIRST))) {
+            assertThatThrownBy(() -> lower.applyAsInt(weak))
+                    .as("%s", weak)
+                    .hasMessageContaining("UNITS.ge(amount)");
+        }
+        for (var safe :
+                List.of(
+                        units.gt(4999),
+                        units.ge(5000),
+                        units.minus(5000).ge(0),
+                        STOCK.VERSION.eq(-1))) {
+            assertThat(lower.applyAsInt(safe)).as("%s", safe).isZero();
+        }
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.doudou.release.StricterRule;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +25,7 @@ final class MergePatchCode {
     private final Service service;
     private final CodeBlock.Builder code = CodeBlock.builder();
     private final Set<Type> seen = new HashSet<>();
+    private final Set<Type> partial = new HashSet<>();
 
     private MergePatchCode(Service service) {
         this.service = service;
@@ -34,7 +36,7 @@ final class MergePatchCode {
         var checks = new MergePatchCode(service);
         for (var parameter : method.parameters()) {
             if (parameter.place() == Place.BODY) {
-                checks.requireChange(parameter.use().value().type());
+                checks.requireChange(parameter.use().value().type(), List.of());
             }
             if (parameter.place() == Place.BODY
                     && parameter.hints().mediaTypes().stream()
@@ -46,25 +48,47 @@ final class MergePatchCode {
     }
 
     /** A mistyped name would be ignored, and its caller told that all is well. */
-    private void requireChange(Type type) {
-        var components =
-                type instanceof Type.RecordRef record
-                        ? service.record(record).components()
-                        : List.<Component>of();
-        if (!components.isEmpty()
-                && components.stream().allMatch(it -> it.use().type() instanceof Type.ChangeOf)) {
-            var names =
-                    components.stream()
-                            .flatMap(
-                                    it ->
-                                            Stream.concat(
-                                                    Stream.of(it.wireName()),
-                                                    it.otherWireNames().stream()));
-            code.addStatement(
-                    "input.checkChanges($L, $L)",
-                    StricterRule.MEANT_ROUTES.binds(service.options().defaults()),
-                    JavaTypes.literals(names));
+    private void requireChange(Type type, List<String> path) {
+        if (!(type instanceof Type.RecordRef record) || !partial.add(type)) {
+            return;
         }
+        var byKind =
+                service.record(record).components().stream()
+                        .collect(
+                                Collectors.partitioningBy(
+                                        it -> it.use().type() instanceof Type.ChangeOf));
+        var changes = byKind.getOrDefault(true, List.of());
+        var others = byKind.getOrDefault(false, List.of());
+        if (changes.isEmpty()
+                || !others.stream().allMatch(it -> it.use().value().type().isScalar())) {
+            return;
+        }
+        code.addStatement(
+                "input.checkChanges($1L, $2T.of($3L), $2T.of($4L), $2T.of($5L))",
+                StricterRule.MEANT_ROUTES.binds(service.options().defaults()),
+                List.class,
+                JavaTypes.literals(path.stream()),
+                names(changes),
+                names(others));
+        for (var each : changes) {
+            if (each.use().type() instanceof Type.ChangeOf(TypeUse changed)) {
+                requireChange(changed.value().type(), below(path, each));
+            }
+        }
+    }
+
+    private static CodeBlock names(List<Component> components) {
+        return JavaTypes.literals(
+                components.stream()
+                        .flatMap(
+                                it ->
+                                        Stream.concat(
+                                                Stream.of(it.wireName()),
+                                                it.otherWireNames().stream())));
+    }
+
+    private static List<String> below(List<String> path, Component component) {
+        return Stream.concat(path.stream(), Stream.of(component.wireName())).toList();
     }
 
     private void add(Type type, List<String> path) {
@@ -73,7 +97,7 @@ final class MergePatchCode {
         }
         for (var component : service.record(record).components()) {
             if (component.use().type() instanceof Type.ChangeOf(TypeUse changed)) {
-                var inner = Stream.concat(path.stream(), Stream.of(component.wireName())).toList();
+                var inner = below(path, component);
                 if (isReplaced(changed.value().type())) {
                     code.addStatement(
                             "input.checkMergePatch($L)", JavaTypes.literals(inner.stream()));
