@@ -19,6 +19,11 @@ final class CallSites {
                 .orElse(UNKNOWN);
     }
 
+    /** Whether the current thread runs any code of the program. */
+    static boolean hasCaller() {
+        return !caller().equals(UNKNOWN);
+    }
+
     static String in(StackTraceElement[] stack) {
         return Stream.of(stack)
                 .filter(frame -> !isLibrary(frame.getClassName()))

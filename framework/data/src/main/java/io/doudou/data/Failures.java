@@ -97,7 +97,12 @@ final class Failures {
             return new ConstraintViolated(
                     rule(state, message), FailureCodes.constraint(message), message, failure);
         }
-        var refused = new StatementRefused(message, failure);
+        var advice =
+                message.contains("doudou.tenant_is_missing")
+                        ? "; the table has row security, so run the statement in"
+                                + " Tenant.of(id).run(...) or Tenant.ALL.run(...)"
+                        : "";
+        var refused = new StatementRefused(message + advice, failure);
         return FailureCodes.isInvalidText(failure, message)
                 ? new ValueOutOfRange(refused)
                 : refused;

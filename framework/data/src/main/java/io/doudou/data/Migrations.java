@@ -112,10 +112,8 @@ record Migrations(DatabaseAddress address, Dialect dialect, ClassLoader librarie
     private Map<String, String> settings(boolean checksNames) {
         var settings = new HashMap<String, String>();
         settings.put("flyway.url", DriverLimits.withLoginLimit(flywayAddress()).url());
-        if (!address.user().isEmpty()) {
-            settings.put("flyway.user", address.user());
-            settings.put("flyway.password", address.password());
-        }
+        address.credentials()
+                .forEach((name, value) -> settings.put("flyway." + name, (String) value));
         settings.put("flyway.locations", "classpath:" + FOLDER);
         settings.put("flyway.validateMigrationNaming", String.valueOf(checksNames));
         settings.put("flyway.connectRetries", CONNECT_RETRIES);

@@ -69,7 +69,11 @@ final class RowInserts<R, K> {
                             .connections()
                             .tenants()
                             .isOpenIndex(sql.name(), violated.constraint())
-                    || isOfAnotherTenant(row)) {
+                    || (isOfAnotherTenant(row)
+                            && table.statements()
+                                    .connections()
+                                    .tenants()
+                                    .refusesKeyOfAnother(sql.name()))) {
                 throw violated;
             }
             return Optional.empty();

@@ -57,16 +57,21 @@ final class StartedThreads implements StatementListener {
     }
 
     /**
-     * The thread of a pool may work for another request, and so may any thread after the
-     * transaction's end. These only get a warning.
+     * The thread of a pool may work for another request, and so may a virtual thread after the
+     * transaction's end. These only get a warning. Doudou's own threads, as the outbox's, get none.
      */
     @Override
     public Run begin(Execution execution) throws SQLException {
         if (ForeignTransaction.mayWrite(execution.sql(), connections.dialect())) {
             var known = starter.get();
             var session = known == null ? null : known.get();
-            boolean escapes =
-                    Thread.currentThread().isVirtual() && session != null && session.isOpen();
+            boolean isOpen = session != null && session.isOpen();
+            boolean isVirtual = Thread.currentThread().isVirtual();
+            if (!(isOpen || isVirtual) || !CallSites.hasCaller()) {
+                starter.remove();
+                return _ -> {};
+            }
+            boolean escapes = isOpen && isVirtual;
             var warnings = connections.callSiteWarnings();
             if (escapes && isStrict) {
                 throw warnings.refusal(PROBLEM);

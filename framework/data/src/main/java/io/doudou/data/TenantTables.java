@@ -6,10 +6,12 @@ import io.doudou.data.sql.TableNames;
 import io.doudou.data.sql.TenantCaches;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
+import io.doudou.warning.WarnOnce;
 import io.doudou.work.Work;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.System.Logger.Level;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Locale;
@@ -48,6 +50,7 @@ final class TenantTables implements TenantCaches {
     private final Dialect dialect;
     private final boolean isStrict;
     private final boolean hasClaim;
+    private final WarnOnce keysOfOthers = new WarnOnce();
 
     private volatile @Nullable Inspected inspected;
     private volatile boolean hasQueryCache;
@@ -93,6 +96,18 @@ final class TenantTables implements TenantCaches {
                 && (dialect == Dialect.SQLITE
                         ? tablesWithOpenIndex.contains(TenantExposure.bare(table))
                         : openIndexes.contains(index.toLowerCase(Locale.ROOT)));
+    }
+
+    /** Whether {@code insertIfAbsent} throws for another tenant's key. Earlier defaults warn. */
+    boolean refusesKeyOfAnother(String table) {
+        if (!isStrict && keysOfOthers.isDue(table)) {
+            Logs.DATABASE.log(
+                    Level.WARNING,
+                    "insertIfAbsent has stored nothing in {0}, because another tenant has the key"
+                            + " (an error from doudou.defaults 0.6.0 on)",
+                    table);
+        }
+        return isStrict;
     }
 
     /** Notes the DAO of a record without tenants. In {@link #unchecked}, it counts as shared. */

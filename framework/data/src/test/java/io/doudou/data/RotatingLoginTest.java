@@ -59,6 +59,14 @@ class RotatingLoginTest {
     }
 
     @Test
+    void theMigrationsGetThePasswordOfTheUserInTheUrl() {
+        try (var database =
+                open(Map.of("GDD_DB_URL", url, "DB_PASSWD", "first", "GDD_DB_MIGRATE", "true"))) {
+            assertThat(database.jooq().fetch("select * from flyway_schema_history")).hasSize(2);
+        }
+    }
+
+    @Test
     void aFullPoolMovesToTheUserThatItsFileNames() throws IOException {
         SERVER.execute("create or replace user heir identified by 'second'");
         SERVER.execute("grant all on *.* to heir");

@@ -23,6 +23,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 
 /** The command {@code doudou svc settings}: writes what a system needs on plain machines. */
@@ -77,9 +78,35 @@ final class SettingsCommand implements Callable<Integer> {
                     EnvironmentFile.text(
                             "Secret keys of doudou svc settings. Keep this file.", keys.all()));
             show(keysFile, "has the keys; keep it, and keep it secret");
+            if (earlier.isEmpty()) {
+                context.terminal()
+                        .warning(
+                                "all keys are new, so nodes with other keys refuse these; if %s runs already, copy its %s here, and run this again"
+                                        .formatted(profile, keysFile.getFileName()));
+            }
         }
+        warnOfVariables(files);
         write(files);
         return 0;
+    }
+
+    /** {@code svc deploy} takes secrets from these variables, so a pipeline may set them. */
+    private void warnOfVariables(Map<String, Map<String, String>> files) {
+        var ignored = new TreeSet<String>();
+        context.environment()
+                .forEach(
+                        (name, value) -> {
+                            if (files.values().stream()
+                                    .anyMatch(it -> !it.getOrDefault(name, value).equals(value))) {
+                                ignored.add(name);
+                            }
+                        });
+        if (!ignored.isEmpty()) {
+            context.terminal()
+                    .warning(
+                            "the files have the profile's value of %s, and not that of the environment variable"
+                                    .formatted(String.join(", ", ignored)));
+        }
     }
 
     private static Map<String, String> read(Path keysFile) {

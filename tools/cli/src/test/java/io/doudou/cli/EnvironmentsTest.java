@@ -204,13 +204,15 @@ class EnvironmentsTest {
     }
 
     @Test
-    void anUndoNamesASettingThatTheSecretHasReplacedSince() throws IOException {
+    void earlierSettingsComeBackOnlyByAnUndoWhichNamesThoseThatTheSecretHides() throws IOException {
         var clone = early.copyTo(folder.resolve("hidden"));
         var place = new DepotNamespace(cluster, kubelet, "hidden", "prod");
         place.succeeds(clone, "stock", "deploy");
         clone.edit("stock/.env.prod", "STOCK_CARRIER=prod", "STOCK_CARRIER=ship");
         clone.succeeds("prod", "stock", "svc render");
         place.succeeds(clone, "stock", "deploy");
+        assertThat(place.fails(early, "stock", "deploy"))
+                .contains("earlier values of STOCK_CARRIER");
         place.kubectl("patch secret stock -p {\"stringData\":{\"STOCK_CARRIER\":\"rail\"}}");
 
         assertThat(place.succeeds(clone, "stock", "deploy --undo"))

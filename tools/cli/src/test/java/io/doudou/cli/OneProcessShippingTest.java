@@ -90,7 +90,7 @@ class OneProcessShippingTest {
         var depot = original.copyTo(folder);
 
         assertThat(depot.fails("", "", "svc settings")).contains("GDD_ENV=prod");
-        depot.succeeds("prod", "", "svc settings");
+        assertThat(depot.succeeds("prod", "", "svc settings")).contains("all keys are new");
 
         var desk = settings(depot, "desk");
         var stock = settings(depot, "stock");
@@ -109,7 +109,8 @@ class OneProcessShippingTest {
                     .isEqualTo(PosixFilePermissions.fromString("rw-------"));
         }
 
-        depot.succeeds("prod", "", "svc settings");
+        assertThat(depot.succeeds("prod", "", "svc settings"))
+                .doesNotContain("are new", "profile's value");
         assertThat(settings(depot, "desk")).isEqualTo(desk);
     }
 

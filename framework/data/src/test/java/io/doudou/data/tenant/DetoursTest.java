@@ -52,6 +52,18 @@ class DetoursTest {
         }
     }
 
+    @Test
+    void withEarlierDefaultsTheKeyOfAnotherTenantCountsAsPresentWithAWarning() {
+        open(Dialect.H2);
+
+        try (var earlier = Databases.withDefaults("0.5.0", url);
+                var log = new LogLines(Database.class)) {
+            assertThat(ACME.call(() -> NoteDao.of(earlier).insertIfAbsent(Note.of(1, "b", "own"))))
+                    .isEmpty();
+            assertThat(log.with("another tenant has the key")).hasSize(1);
+        }
+    }
+
     @ParameterizedTest
     @EnumSource(names = {"H2", "SQLITE"})
     void aTableIsGuardedBeforeItHasADao(Dialect dialect) throws SQLException {

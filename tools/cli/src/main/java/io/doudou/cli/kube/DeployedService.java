@@ -218,7 +218,7 @@ public final class DeployedService {
                     List.of(
                             "  Pull the latest commit. After --undo, revert the commit of the"
                                     + " files, or push a fix.",
-                            "  If that image is to run again: doudou svc deploy --take-over"));
+                            "  If that revision is to run again: doudou svc deploy --take-over"));
         }
         stepBack.ifPresent(terminal::warning);
     }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -107,6 +108,21 @@ record History(
         return !images(lastWorking()).contains(image)
                 && (undone.contains(image)
                         || revisions.stream().anyMatch(it -> images(it).contains(image)));
+    }
+
+    /** The same for the settings that an image has worked with. */
+    boolean hasReplaced(String image, KubeObject settings) {
+        Predicate<List<KubeObject>> hasThem =
+                revision ->
+                        images(revision).contains(image)
+                                && settings.findIn(revision)
+                                        .filter(
+                                                it ->
+                                                        it.json()
+                                                                .at("data")
+                                                                .equals(settings.json().at("data")))
+                                        .isPresent();
+        return !hasThem.test(lastWorking()) && revisions.stream().anyMatch(hasThem);
     }
 
     private static List<String> images(List<KubeObject> objects) {

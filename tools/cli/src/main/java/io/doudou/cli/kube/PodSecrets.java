@@ -340,7 +340,11 @@ final class PodSecrets {
                         .formatted(
                                 key, service, isSet ? "a value for this machine only" : "no value"),
                 List.of(
-                        "  Put it into .env.prod, and run: GDD_ENV=prod doudou svc deploy",
+                        isRendered
+                                ? "  Put it into .env.prod, and run with GDD_ENV=prod: doudou svc"
+                                        + " render, and deploy"
+                                : "  Put it into .env.prod, and run: GDD_ENV=prod doudou svc"
+                                        + " deploy",
                         isRendered
                                 ? "  If the pods do without it, leave it empty there, and run"
                                         + " doudou svc render."

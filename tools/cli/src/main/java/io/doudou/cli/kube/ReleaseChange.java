@@ -3,6 +3,7 @@ package io.doudou.cli.kube;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 
 /**
@@ -11,7 +12,7 @@ import java.util.TreeSet;
  */
 record ReleaseChange(Plan plan) {
 
-    /** A sentence if the files bring back an image that was replaced. */
+    /** A sentence if the files bring back an image, or its settings, that were replaced. */
     Optional<String> stepBack() {
         for (var live : plan.own().stream().filter(KubeObject::isWorkload).toList()) {
             // By name, because one process is a Deployment, and its gateway may be a StatefulSet.
@@ -26,6 +27,14 @@ record ReleaseChange(Plan plan) {
                         "%s runs %s, and the files have %s, which a deployment or --undo has replaced"
                                 .formatted(live.name(), live.image(), image));
             }
+            var map = KubeObject.named("v1", "ConfigMap", live.name());
+            var settings = map.findIn(plan.wanted()).orElse(map);
+            var names = changed(map.findIn(plan.existing()).orElse(settings), settings);
+            if (!names.isEmpty() && plan.history().hasReplaced(image, settings)) {
+                return Optional.of(
+                        "the files of %s have earlier values of %s, which a deployment has replaced"
+                                .formatted(live.name(), String.join(", ", names)));
+            }
         }
         return Optional.empty();
     }
@@ -38,16 +47,21 @@ record ReleaseChange(Plan plan) {
             if (live.isWorkload() && !live.image().equals(wanted.image())) {
                 lines.add("  %s replaces %s".formatted(wanted.image(), live.image()));
             }
-            var names = new TreeSet<>(wanted.json().at("data").members().keySet());
-            if (!SettingsStamp.isLive(live)) {
-                names.addAll(live.json().at("data").members().keySet());
-            }
-            names.removeIf(it -> live.json().at("data", it).equals(wanted.json().at("data", it)));
+            var names = changed(live, wanted);
             if (live.is("ConfigMap") && !names.isEmpty()) {
                 lines.add(
                         "  %s gets other values of: %s".formatted(live, String.join(", ", names)));
             }
         }
         return lines;
+    }
+
+    private static Set<String> changed(KubeObject live, KubeObject wanted) {
+        var names = new TreeSet<>(wanted.json().at("data").members().keySet());
+        if (!SettingsStamp.isLive(live)) {
+            names.addAll(live.json().at("data").members().keySet());
+        }
+        names.removeIf(it -> live.json().at("data", it).equals(wanted.json().at("data", it)));
+        return names;
     }
 }
