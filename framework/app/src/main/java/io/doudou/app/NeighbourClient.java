@@ -5,6 +5,7 @@ import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
 import io.doudou.http.Attempt;
 import io.doudou.http.Outgoing;
+import io.doudou.http.TenantCheck;
 import io.doudou.http.client.CallFilters;
 import io.doudou.http.client.Client;
 import io.doudou.http.client.Clients;
@@ -100,13 +101,16 @@ record NeighbourClient(
             headers.remove(AUTHORIZATION);
         }
         // In production the program has a login, whose filter names the tenant.
-        Attribution.of(CallScope.current())
-                .sentTenant()
-                .ifPresent(tenant -> headers.set(Attribution.TENANT_HEADER, tenant.id()));
+        var tenant = Attribution.of(CallScope.current()).sentTenant();
+        tenant.ifPresent(it -> headers.set(Attribution.TENANT_HEADER, it.id()));
         var seen =
                 caller.isKnown() && (hasTestToken || !credentials.hasLogin())
                         ? caller
                         : Caller.UNKNOWN;
+        // A service without a login of its own in the test would not compare them.
+        if (tenant.isPresent() && seen.tenant().isPresent() && !tenant.equals(seen.tenant())) {
+            throw TenantCheck.denied();
+        }
         return Attribution.of(seen)
                 .in(CallScope.current().with(seen))
                 .call(() -> target.send(request.withHeaders(headers), limit, shape));

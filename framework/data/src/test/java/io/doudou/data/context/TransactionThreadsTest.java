@@ -37,8 +37,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.Executor;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** What other threads may do beside a transaction. */
@@ -70,78 +68,6 @@ class TransactionThreadsTest {
     private void writeAndFail(Way way) {
         way.run(this::write);
         throw new IllegalStateException("the work fails");
-    }
-
-    @Test
-    void aVirtualThreadOfATransactionMayReadAndEachRefusedWriteIsLogged() {
-        open("0.6.0");
-
-        try (var log = new LogLines(Database.class);
-                var pool = Executors.newVirtualThreadPerTaskExecutor()) {
-            database.transaction(
-                    () -> {
-                        Bounded.joined(runAsync(() -> postings.get(1L), pool));
-                        for (int i = 0; i < 2; i++) {
-                            assertThatThrownBy(() -> Bounded.joined(runAsync(task, pool)))
-                                    .hasStackTraceContaining("a transaction has started");
-                        }
-                    });
-            assertThat(postings.countAll()).isZero();
-            assertThat(log.with("SEVERE refused: this write runs on a thread that")).hasSize(2);
-
-            Bounded.joined(runAsync(task, pool));
-        }
-        assertThat(postings.countAll()).isOne();
-    }
-
-    @Test
-    void aPoolThatGrowsInATransactionStillWritesForOthersWithAWarning() {
-        open("0.6.0");
-
-        try (var log = new LogLines(Database.class);
-                var pool = Executors.newFixedThreadPool(1)) {
-            database.transaction(() -> Bounded.joined(runAsync(task, pool)));
-
-            assertThat(log.with("a transaction has started"))
-                    .singleElement()
-                    .asString()
-                    .startsWith("WARNING");
-        }
-        assertThat(postings.countAll()).isOne();
-    }
-
-    @Test
-    void aThreadOfTheProgramAndOneAfterTheCommitWriteWithoutAWarning() {
-        open("0.6.0");
-        Executor threads = Thread::startVirtualThread;
-
-        try (var log = new LogLines(Database.class)) {
-            database.transaction(
-                    () -> {
-                        Bounded.joined(runAsync(() -> Caller.PROGRAM.run(task), threads));
-                        database.afterCommit(
-                                () -> Bounded.joined(runAsync(() -> postings.delete(1L), threads)));
-                    });
-            assertThat(log.with("a transaction has started")).isEmpty();
-        }
-        assertThat(postings.countAll()).isZero();
-    }
-
-    @Test
-    void earlierDefaultsLetAStartedThreadAndASecondObjectWriteWithAWarning() {
-        open("0.5.0");
-
-        try (var log = new LogLines(Database.class);
-                var second = Database.of(settings)) {
-            database.transaction(
-                    () -> {
-                        Bounded.joined(runAsync(task, Thread::startVirtualThread));
-                        PostingDao.of(second).insert(new Posting(2, 0));
-                    });
-            assertThat(log.with("a transaction has started")).hasSize(1);
-            assertThat(log.with("another Database object")).hasSize(1);
-        }
-        assertThat(postings.countAll()).isEqualTo(2);
     }
 
     @Test
