@@ -45,6 +45,11 @@ public record Attribution(@Nullable Tenant tenant, String cause, @Nullable Boole
         return NONE.withTenant(caller.tenant().orElse(null));
     }
 
+    /** Whether a caller has changed to another tenant, and has kept the roles of the first. */
+    public static boolean hasMovedRoles(Caller caller) {
+        return caller.hasMovedRoles;
+    }
+
     /** That of the work which has published a message. Invalid headers count as absent. */
     public static Attribution ofHeaders(Map<String, String> headers) {
         var tenant = tenantIn(headers.getOrDefault(TENANT_HEADER, "")).orElse(null);

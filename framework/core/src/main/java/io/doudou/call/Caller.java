@@ -25,7 +25,8 @@ import java.util.function.Function;
 public final class Caller {
 
     /** The anonymous caller. */
-    public static final Caller UNKNOWN = new Caller("", Set.of(), Map.of(), null, null, null, null);
+    public static final Caller UNKNOWN =
+            new Caller("", Set.of(), Map.of(), null, null, null, null, false);
 
     /**
      * The program itself: the caller of jobs and event receivers. Calls to other services made as
@@ -39,7 +40,8 @@ public final class Caller {
      * learns these from the credentials. Copies, such as those of {@link #withRoles}, are not the
      * program.
      */
-    public static final Caller PROGRAM = new Caller("", Set.of(), Map.of(), null, null, null, null);
+    public static final Caller PROGRAM =
+            new Caller("", Set.of(), Map.of(), null, null, null, null, false);
 
     private final String name;
     private final Set<String> roles;
@@ -49,6 +51,9 @@ public final class Caller {
     private final @Nullable Instant expiry;
     private final @Nullable Tenant tenant;
 
+    /** Whether it has got its roles in another tenant. */
+    final boolean hasMovedRoles;
+
     private Caller(
             String name,
             Set<String> roles,
@@ -56,7 +61,9 @@ public final class Caller {
             @Nullable Function<String, Optional<Object>> further,
             @Nullable String authorization,
             @Nullable Instant expiry,
-            @Nullable Tenant tenant) {
+            @Nullable Tenant tenant,
+            boolean hasMovedRoles) {
+        this.hasMovedRoles = hasMovedRoles;
         this.tenant = tenant;
         this.name = name;
         this.roles = roles;
@@ -75,7 +82,7 @@ public final class Caller {
         if (name.isEmpty()) {
             throw new IllegalArgumentException("the name of a caller must not be empty");
         }
-        return new Caller(name, Set.of(), Map.of(), null, null, null, null);
+        return new Caller(name, Set.of(), Map.of(), null, null, null, null, false);
     }
 
     /**
@@ -103,7 +110,8 @@ public final class Caller {
 
     /** Returns a copy with exactly these roles. */
     public Caller withRoles(Set<String> others) {
-        return new Caller(name, Set.copyOf(others), claims, further, authorization, expiry, tenant);
+        return new Caller(
+                name, Set.copyOf(others), claims, further, authorization, expiry, tenant, false);
     }
 
     /**
@@ -120,7 +128,8 @@ public final class Caller {
                         kept.put(key, value);
                     }
                 });
-        return new Caller(name, roles, Map.copyOf(kept), null, authorization, expiry, tenant);
+        return new Caller(
+                name, roles, Map.copyOf(kept), null, authorization, expiry, tenant, hasMovedRoles);
     }
 
     /**
@@ -128,7 +137,8 @@ public final class Caller {
      * login that lists only some of its claims, as a browser session does.
      */
     public Caller withFurtherClaims(Function<String, Optional<Object>> lookUp) {
-        return new Caller(name, roles, claims, lookUp, authorization, expiry, tenant);
+        return new Caller(
+                name, roles, claims, lookUp, authorization, expiry, tenant, hasMovedRoles);
     }
 
     /**
@@ -136,7 +146,7 @@ public final class Caller {
      * behalf to the services that {@code GDD_LOGIN_FORWARD} allows.
      */
     public Caller withAuthorization(String value) {
-        return new Caller(name, roles, claims, further, value, expiry, tenant);
+        return new Caller(name, roles, claims, further, value, expiry, tenant, hasMovedRoles);
     }
 
     /**
@@ -144,7 +154,7 @@ public final class Caller {
      * with the fault {@code token.expired}.
      */
     public Caller withExpiry(Instant end) {
-        return new Caller(name, roles, claims, further, authorization, end, tenant);
+        return new Caller(name, roles, claims, further, authorization, end, tenant, hasMovedRoles);
     }
 
     /**
@@ -157,7 +167,9 @@ public final class Caller {
             throw new IllegalArgumentException(
                     "a caller belongs to one tenant: use Tenant.ALL.run for work across all");
         }
-        return new Caller(name, roles, claims, further, authorization, expiry, own);
+        boolean moves = tenant != null && !tenant.equals(own) && !roles.isEmpty();
+        return new Caller(
+                name, roles, claims, further, authorization, expiry, own, hasMovedRoles || moves);
     }
 
     /**

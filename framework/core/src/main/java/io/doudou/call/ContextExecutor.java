@@ -28,7 +28,6 @@ final class ContextExecutor implements Executor {
     private final Work ofCreator = Work.handOverCurrent(Handover.TASK);
     private volatile boolean isShared;
     private volatile boolean hasHadStage;
-    private volatile boolean hasWarned;
 
     ContextExecutor(Executor threads) {
         this.threads = threads;
@@ -59,10 +58,7 @@ final class ContextExecutor implements Executor {
             return ofCreator;
         }
         // The exception goes into a future, which the program may never read.
-        if (!hasWarned) {
-            hasWarned = true;
-            System.getLogger(Parallel.class.getName()).log(Level.WARNING, UNKNOWN_OWNER);
-        }
+        System.getLogger(Parallel.class.getName()).log(Level.ERROR, "refused: " + UNKNOWN_OWNER);
         throw new RejectedExecutionException(UNKNOWN_OWNER);
     }
 

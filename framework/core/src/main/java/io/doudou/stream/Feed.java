@@ -2,6 +2,8 @@ package io.doudou.stream;
 
 import io.doudou.api.Api;
 import io.doudou.call.Tenant;
+import io.doudou.warning.WarnOnce;
+import io.doudou.work.Work;
 
 import java.lang.System.Logger.Level;
 import java.util.List;
@@ -36,9 +38,16 @@ import java.util.function.Supplier;
 public final class Feed<T> {
     private static final int BUFFER = 256;
 
+    private static final String IN_TRANSACTION =
+            "during a transaction, so its watchers get it even after a rollback: put it in"
+                    + " database.afterCommit";
+    private static final String WITHOUT_TENANT =
+            "without a tenant, so it reaches no tenant that watches: put it, or publish its event,"
+                    + " in Tenant.of(id).run(...)";
+
     private final int buffer;
     private final Map<Optional<Tenant>, Set<FeedWatcher<T>>> watchers = new ConcurrentHashMap<>();
-    private volatile boolean hasWarned;
+    private final WarnOnce warnings = new WarnOnce();
 
     /** A feed that buffers 256 values for each watcher. */
     public Feed() {
@@ -56,6 +65,9 @@ public final class Feed<T> {
     /** Passes a value to its watchers, and never waits for one. */
     public void put(T value) {
         Objects.requireNonNull(value, "value");
+        if (Work.isInTransaction() && warnings.isDue(IN_TRANSACTION)) {
+            warn(IN_TRANSACTION, value);
+        }
         var tenant = Tenant.find().filter(it -> !it.equals(Tenant.ALL));
         for (var key : List.of(tenant, Optional.of(Tenant.ALL))) {
             watchers.getOrDefault(key, Set.of()).forEach(watcher -> watcher.offer(value));
@@ -63,16 +75,20 @@ public final class Feed<T> {
         if (tenant.isPresent()) {
             watchers.getOrDefault(Optional.<Tenant>empty(), Set.of())
                     .forEach(watcher -> watcher.refuse(value));
-        } else if (!hasWarned && watchers.keySet().stream().anyMatch(Feed::isOneTenant)) {
-            hasWarned = true;
-            System.getLogger(Feed.class.getName())
-                    .log(
-                            Level.WARNING,
-                            "a value of {0} was put into a feed without a tenant, so it reaches no"
-                                    + " tenant that watches: put it, or publish its event, in"
-                                    + " Tenant.of(id).run(...)",
-                            value.getClass().getName());
+        } else if (watchers.keySet().stream().anyMatch(Feed::isOneTenant)
+                && warnings.isDue(WITHOUT_TENANT)) {
+            warn(WITHOUT_TENANT, value);
         }
+    }
+
+    private static void warn(String mistake, Object value) {
+        System.getLogger(Feed.class.getName())
+                .log(
+                        Level.WARNING,
+                        "a value of "
+                                + value.getClass().getName()
+                                + " was put into a feed "
+                                + mistake);
     }
 
     private static boolean isOneTenant(Optional<Tenant> key) {

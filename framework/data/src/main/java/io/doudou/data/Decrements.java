@@ -43,13 +43,24 @@ final class Decrements {
 
     /** By how much it lowers the column; NaN if the database computes that. */
     private static double amount(Field<?> target, @Nullable Field<?> value) {
-        return switch (value) {
-            case QOM.Sub<?> difference when difference.$arg1().equals(target) ->
-                    number(difference.$arg2());
-            case QOM.Add<?> sum when sum.$arg1().equals(target) && number(sum.$arg2()) < 0 ->
-                    -number(sum.$arg2());
-            case null, default -> 0;
-        };
+        double sum = 0;
+        for (var rest = value; !target.equals(rest); ) {
+            switch (rest) {
+                case QOM.Sub<?> difference -> {
+                    sum += number(difference.$arg2());
+                    rest = difference.$arg1();
+                }
+                case QOM.Add<?> addition -> {
+                    double added = number(addition.$arg2());
+                    sum -= Double.isNaN(added) ? 0 : added;
+                    rest = addition.$arg1();
+                }
+                case null, default -> {
+                    return 0;
+                }
+            }
+        }
+        return sum;
     }
 
     private static double number(Field<?> operand) {
@@ -83,7 +94,7 @@ final class Decrements {
         }
 
         private boolean covers(double least) {
-            return Double.isNaN(least) || Double.isNaN(amount) || least >= amount;
+            return Double.isNaN(least) || least >= amount;
         }
 
         private int step() {

@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import io.doudou.call.CallScope;
+import io.doudou.call.Caller;
 
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,9 @@ final class StartedThreads implements StatementListener {
     /** Whether the current thread is such a one. */
     boolean isCurrent() {
         var scope = CallScope.current();
-        return scope.requestId().isEmpty() && !scope.hasCaller() && starter.get() != null;
+        return scope.requestId().isEmpty()
+                && !scope.caller().equals(Caller.PROGRAM)
+                && starter.get() != null;
     }
 
     /**

@@ -76,6 +76,23 @@ class StartedThreadsTest {
     }
 
     @Test
+    void aCallerThatIsCarriedByHandLetsNoWriteEscape() {
+        open("0.6.0");
+        Runnable asAda = () -> Caller.named("ada").run(task);
+
+        assertThatThrownBy(
+                        () ->
+                                database.transaction(
+                                        () ->
+                                                Bounded.joined(
+                                                        runAsync(
+                                                                asAda,
+                                                                Thread::startVirtualThread))))
+                .hasStackTraceContaining("a transaction has started");
+        assertThat(postings.countAll()).isZero();
+    }
+
+    @Test
     void aPoolThatGrowsInATransactionStillWritesForOthersWithAWarning() {
         open("0.6.0");
 

@@ -291,34 +291,6 @@ public final class Input {
         return request.answerEncoding() == null ? codec : NonFinite.allowedIn(codec);
     }
 
-    /**
-     * Refuses a partial update with a mistyped member in the object at this path.
-     *
-     * @param refuses false if earlier defaults allow it
-     * @param changes the names of its {@code Change} components
-     * @param others those of its other components
-     */
-    public void checkChanges(
-            boolean refuses, List<String> path, List<String> changes, List<String> others) {
-        if (textType.isEmpty()
-                && request.body() instanceof Body.Bytes body
-                && !body.isEmpty()
-                && body.message() == null
-                && valueAt(body, path) instanceof Map<?, ?> members) {
-            new PartialUpdate(changes, others).check(members.keySet(), refuses);
-        }
-    }
-
-    private static @Nullable Object valueAt(Body.Bytes body, List<String> path) {
-        var value =
-                Decoding.<@Nullable Object, RuntimeException>chargedBriefly(
-                        () -> DeepObjects.parse(body.content(), ""));
-        for (var name : path) {
-            value = value instanceof Map<?, ?> members ? members.get(name) : null;
-        }
-        return value;
-    }
-
     /** Warns if the body is a JSON Merge Patch with an object at this path, which is not merged. */
     public void checkMergePatch(String... path) {
         if (!contentType().regionMatches(true, 0, MERGE_PATCH, 0, MERGE_PATCH.length())
@@ -326,7 +298,13 @@ public final class Input {
                 || body.isEmpty()) {
             return;
         }
-        if (valueAt(body, List.of(path)) instanceof Map) {
+        var value =
+                Decoding.<@Nullable Object, RuntimeException>chargedBriefly(
+                        () -> DeepObjects.parse(body.content(), ""));
+        for (var name : path) {
+            value = value instanceof Map<?, ?> members ? members.get(name) : null;
+        }
+        if (value instanceof Map) {
             System.getLogger(Input.class.getName())
                     .log(
                             Level.WARNING,

@@ -10,6 +10,7 @@ import com.nimbusds.jose.crypto.RSASSASigner;
 import com.nimbusds.jose.jwk.RSAKey;
 
 import io.doudou.api.Api;
+import io.doudou.call.Attribution;
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
 import io.doudou.call.Tenant;
@@ -124,7 +125,7 @@ public final class TokenSigner {
         var tenant = caller.tenant().orElse(null);
         if (tenant != null) {
             checkReplaced(own.put(requireTenantClaim(), tenant.id()), tenant);
-            checkRoles(caller, tenant);
+            checkRoles(caller);
         }
         return OwnClaims.merged(own, claims);
     }
@@ -142,17 +143,11 @@ public final class TokenSigner {
     }
 
     /** The administrator of one tenant would become that of the next. */
-    @SuppressWarnings("ReferenceEquality") // Equal roles that withRoles has set are another object.
-    private void checkRoles(Caller caller, Tenant tenant) {
-        var login = CallScope.current().caller();
-        if (!caller.roles().isEmpty()
-                && caller.roles() == login.roles()
-                && caller.claims() == login.claims()
-                && login.tenant().filter(own -> !own.equals(tenant)).isPresent()) {
+    private void checkRoles(Caller caller) {
+        if (Attribution.hasMovedRoles(caller)) {
             report(
                     "the token would give the caller's roles in its present tenant to another: name"
-                            + " those that it has there, as in Caller.named(name).withRoles(roles)"
-                            + ".withTenant(tenant)");
+                        + " those that it has there, as in withTenant(tenant).withRoles(roles)");
         }
     }
 

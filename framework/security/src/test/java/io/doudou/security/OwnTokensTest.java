@@ -100,6 +100,11 @@ class OwnTokensTest {
                     var moved = login.withTenant(Tenant.of("bolt"));
                     assertThatThrownBy(() -> tokens.sign(moved, HOUR))
                             .hasMessageContaining("roles in its present tenant");
+                    assertThatThrownBy(
+                                    () ->
+                                            moved.withClaims(Map.of())
+                                                    .run(() -> tokens.sign(Caller.current(), HOUR)))
+                            .hasMessageContaining("roles in its present tenant");
                     assertThat(tokens.sign(login, HOUR)).isNotEmpty();
                     var token = tokens.sign(moved.withRoles("reader"), HOUR);
                     assertThat(Base64.getUrlDecoder().decode(token.split("\\.")[1]))

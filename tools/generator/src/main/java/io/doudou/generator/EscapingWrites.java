@@ -50,7 +50,8 @@ final class EscapingWrites extends BodyScanner {
             Pattern.compile("java\\.util\\.[\\w.]+\\.parallel(Stream)?");
 
     private static final Pattern GIVES_CONTEXT =
-            Pattern.compile("io\\.doudou\\.call\\.\\w+\\.(run|call)|.*\\.transaction(Result)?");
+            Pattern.compile(
+                    "io\\.doudou\\.call\\.Call(er|Scope)\\.(run|call)|.*\\.transaction(Result)?");
 
     private static final String DATABASE = "io.doudou.data.Database.";
 
@@ -74,7 +75,7 @@ final class EscapingWrites extends BodyScanner {
     public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
         if (nameOf(getCurrentPath()).equals(DATABASE + "transaction")) {
             for (var each : callsIn(getCurrentPath())) {
-                if (STARTS_TASK.matcher(nameOf(each)).matches()
+                if ((STARTS_TASK.matcher(nameOf(each)).matches() || isInParallelStream(each))
                         && tasksOf(each).stream()
                                 .flatMap(it -> callsIn(it).stream())
                                 .anyMatch(this::writes)) {
@@ -90,12 +91,13 @@ final class EscapingWrites extends BodyScanner {
     }
 
     private boolean usesCommonPool(MethodInvocationTree call) {
-        var name = nameOf(getCurrentPath());
-        return STARTS_FUTURE.matcher(name).matches()
+        return STARTS_FUTURE.matcher(nameOf(getCurrentPath())).matches()
                 ? call.getArguments().size() == 1
-                : name.startsWith("java.util.stream.")
-                        && isParallel(getCurrentPath())
-                        && !hasOwnPool();
+                : isInParallelStream(getCurrentPath()) && !hasOwnPool();
+    }
+
+    private boolean isInParallelStream(TreePath call) {
+        return nameOf(call).startsWith("java.util.stream.") && isParallel(call);
     }
 
     /** Whether an earlier call of the chain has made the stream parallel. */

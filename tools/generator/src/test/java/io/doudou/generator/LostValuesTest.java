@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -122,52 +123,32 @@ class LostValuesTest {
     }
 
     @Test
-    void aPartialUpdateWithOnlyUnknownMembersWarnsOrIsRefused() throws Exception {
-        patch("application/json", "{}");
-        patch("application/json", "{'address':null,'later':1}");
-        assertThat(log.with("would change nothing")).isEmpty();
+    void anUnknownMemberOfAPartialUpdateIsRefusedOnlyWithTheNewDefaults() throws Exception {
         patch("application/json", "{'adress':null}");
-        assertThat(log.with("would change nothing")).hasSize(1);
 
         var compiled = Compiled.file(source(folder, SHOP), "-Adoudou.defaults=0.6.0");
         try (var strict = ServedFixture.of(compiled, "shop.Shop", "shop.Shop$Served")) {
-            var response =
-                    strict.send(
-                            "PATCH",
-                            "/owner",
-                            "{\"adress\":null}",
-                            "Content-Type",
-                            "application/json");
-
-            assertThat(response.statusCode()).isEqualTo(400);
-            assertThat(response.body()).contains("address, details");
+            assertThat(
+                            patch(
+                                            strict,
+                                            "application/json",
+                                            "{'version':1,'details':{'name':'a'}}")
+                                    .statusCode())
+                    .isEqualTo(204);
+            assertThat(patch(strict, "application/json", "{'details':{},'Address':null}").body())
+                    .contains("Address", "is not known");
+            assertThat(patch(strict, "application/json", "{'details':{'nmae':'a'}}").body())
+                    .contains("details.nmae", "is not known");
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "{'details':{},'adress':null}",
-                "{'details':{'nmae':'a','labels':{}}}",
-                "{'version':1,'title':'a'}"
-            })
-    void aMistypedMemberIsFoundBesideOthersAndInAPart(String body) throws Exception {
-        patch("application/json", "{'id':1,'version':1,'details':{'name':'a','names':[]}}");
-        assertThat(log.with("a 400 from")).isEmpty();
-
-        patch("application/json", body);
-
-        assertThat(log.with("a 400 from"))
-                .singleElement()
-                .asString()
-                .containsPattern("mean (address|name)|members address, details");
+    private static HttpResponse<String> patch(ServedFixture served, String type, String body)
+            throws Exception {
+        return served.send("PATCH", "/owner", body.replace('\'', '"'), "Content-Type", type);
     }
 
     private static void patch(String type, String body) throws Exception {
-        assertThat(
-                        shop.send("PATCH", "/owner", body.replace('\'', '"'), "Content-Type", type)
-                                .statusCode())
-                .isEqualTo(204);
+        assertThat(patch(shop, type, body).statusCode()).isEqualTo(204);
     }
 
     @Test

@@ -23,6 +23,7 @@ import io.doudou.data.transaction.Posting;
 import io.doudou.data.transaction.PostingDao;
 import io.doudou.fault.Cancelled;
 import io.doudou.option.Settings;
+import io.doudou.stream.Feed;
 import io.doudou.testkit.LogLines;
 import io.doudou.time.Ticker;
 
@@ -88,6 +89,20 @@ class TransactionThreadsTest {
                     });
         }
         assertThat(postings.countAll()).isOne();
+    }
+
+    @Test
+    void aFeedWarnsOfAValueThatARollbackCouldTakeBack() {
+        open("0.6.0");
+        var feed = new Feed<Integer>();
+
+        try (var log = new LogLines(Feed.class)) {
+            database.transaction(() -> database.afterCommit(() -> feed.put(1)));
+            assertThat(log.with("during a transaction")).isEmpty();
+
+            database.transaction(() -> feed.put(2));
+            assertThat(log.with("during a transaction")).hasSize(1);
+        }
     }
 
     @Test

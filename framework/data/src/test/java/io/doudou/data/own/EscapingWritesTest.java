@@ -41,10 +41,13 @@ class EscapingWritesTest {
                         inTransaction("CompletableFuture.runAsync(this::free, pool).join();"),
                         inTransaction("new Thread(() -> free()).start();"),
                         inTransaction("Thread.ofVirtual().start(() -> events.booked(null));"),
+                        inTransaction(
+                                "java.util.List.of(1L).parallelStream().forEach(_ ->"
+                                    + " io.doudou.call.Caller.named(\"ada\").run(this::free));"),
                         inTransaction("later(pool);"));
 
         assertThat(problems)
-                .hasSize(5)
+                .hasSize(6)
                 .allMatch(
                         it ->
                                 it.matches(
@@ -58,7 +61,8 @@ class EscapingWritesTest {
         assertThat(
                         compile(
                                 "0.6.0",
-                                "CompletableFuture.runAsync(this::free);",
+                                "CompletableFuture.runAsync(() ->"
+                                        + " io.doudou.call.Tenant.of(\"a\").run(this::free));",
                                 ids + ".parallelStream().distinct().forEach(rooms()::delete);"))
                 .hasSize(2)
                 .allMatch(it -> it.matches("ERROR .* this task writes in a parallel stream.*"));

@@ -148,6 +148,7 @@ abstract class UpdateRulesContract {
                 List.of(
                         STOCK.UNITS.minus(2),
                         STOCK.UNITS.plus(-2),
+                        STOCK.UNITS.plus(1).minus(2),
                         STOCK.UNITS.minus(STOCK.VERSION))) {
             assertThatThrownBy(
                             () ->

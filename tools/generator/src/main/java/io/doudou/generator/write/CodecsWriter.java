@@ -13,6 +13,7 @@ import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
+import io.doudou.release.StricterRule;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -230,7 +231,7 @@ final class CodecsWriter {
                     .add(cases.of(each));
         }
         record.foreign().fixed().forEach(each -> value.add(".optional($S)", each.member()));
-        if (service.options().strict() || record.closed()) {
+        if (service.options().strict() || record.closed() || isPartialUpdate(record)) {
             value.add(".closed($L)", discriminators(record));
         }
         if (!record.memberCount().equals(Declaration.RecordType.ANY_COUNT)) {
@@ -241,6 +242,14 @@ final class CodecsWriter {
         }
         return Constants.field(
                 ModuleClasses.JSON_FIELDS, names.fields(record.name()), value.build());
+    }
+
+    /** Its caller would take a mistyped member for a change that was made. */
+    private boolean isPartialUpdate(Declaration.RecordType record) {
+        var components = record.components();
+        return StricterRule.MEANT_ROUTES.binds(service.options().defaults())
+                && components.stream().anyMatch(it -> it.use().type() instanceof Type.ChangeOf)
+                && components.stream().noneMatch(it -> it.hints().isFlattened());
     }
 
     private CodeBlock rest(Declaration.RecordType record, Component component) {

@@ -8,12 +8,10 @@ import io.doudou.generator.model.Place;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
-import io.doudou.release.StricterRule;
 
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -25,7 +23,6 @@ final class MergePatchCode {
     private final Service service;
     private final CodeBlock.Builder code = CodeBlock.builder();
     private final Set<Type> seen = new HashSet<>();
-    private final Set<Type> partial = new HashSet<>();
 
     private MergePatchCode(Service service) {
         this.service = service;
@@ -35,9 +32,6 @@ final class MergePatchCode {
     static CodeBlock of(Service service, Method method) {
         var checks = new MergePatchCode(service);
         for (var parameter : method.parameters()) {
-            if (parameter.place() == Place.BODY) {
-                checks.requireChange(parameter.use().value().type(), List.of());
-            }
             if (parameter.place() == Place.BODY
                     && parameter.hints().mediaTypes().stream()
                             .noneMatch(type -> type.contains("merge-patch"))) {
@@ -47,57 +41,13 @@ final class MergePatchCode {
         return checks.code.build();
     }
 
-    /** A mistyped name would be ignored, and its caller told that all is well. */
-    private void requireChange(Type type, List<String> path) {
-        if (!(type instanceof Type.RecordRef record) || !partial.add(type)) {
-            return;
-        }
-        var byKind =
-                service.record(record).components().stream()
-                        .collect(
-                                Collectors.partitioningBy(
-                                        it -> it.use().type() instanceof Type.ChangeOf));
-        var changes = byKind.getOrDefault(true, List.of());
-        var others = byKind.getOrDefault(false, List.of());
-        if (changes.isEmpty()
-                || !others.stream().allMatch(it -> it.use().value().type().isScalar())) {
-            return;
-        }
-        code.addStatement(
-                "input.checkChanges($1L, $2T.of($3L), $2T.of($4L), $2T.of($5L))",
-                StricterRule.MEANT_ROUTES.binds(service.options().defaults()),
-                List.class,
-                JavaTypes.literals(path.stream()),
-                names(changes),
-                names(others));
-        for (var each : changes) {
-            if (each.use().type() instanceof Type.ChangeOf(TypeUse changed)) {
-                requireChange(changed.value().type(), below(path, each));
-            }
-        }
-    }
-
-    private static CodeBlock names(List<Component> components) {
-        return JavaTypes.literals(
-                components.stream()
-                        .flatMap(
-                                it ->
-                                        Stream.concat(
-                                                Stream.of(it.wireName()),
-                                                it.otherWireNames().stream())));
-    }
-
-    private static List<String> below(List<String> path, Component component) {
-        return Stream.concat(path.stream(), Stream.of(component.wireName())).toList();
-    }
-
     private void add(Type type, List<String> path) {
         if (!(type instanceof Type.RecordRef record) || !seen.add(type)) {
             return;
         }
         for (var component : service.record(record).components()) {
             if (component.use().type() instanceof Type.ChangeOf(TypeUse changed)) {
-                var inner = below(path, component);
+                var inner = Stream.concat(path.stream(), Stream.of(component.wireName())).toList();
                 if (isReplaced(changed.value().type())) {
                     code.addStatement(
                             "input.checkMergePatch($L)", JavaTypes.literals(inner.stream()));
