@@ -60,7 +60,10 @@ final class Requests implements AutoCloseable {
 
     private static final Logger LOG = System.getLogger(PubsubBroker.class.getName());
 
+    /** Doubles with each attempt, because each one opens a connection. */
     private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private static final Duration PAUSE_MAX = Duration.ofSeconds(1);
 
     /** With less time left, another attempt would only hide why the last one failed. */
     private static final Duration RETRY_TIME_MIN = PAUSE.multipliedBy(2);
@@ -490,7 +493,7 @@ final class Requests implements AutoCloseable {
             UnaryCallable<Q, R> method, Q request, String resource, Duration timeLimit)
             throws Refused {
         var end = ticker.nanos() + timeLimit.toNanos();
-        while (true) {
+        for (var pause = PAUSE.toNanos(); ; pause = Math.min(2 * pause, PAUSE_MAX.toNanos())) {
             var left = Duration.ofNanos(Math.max(1, end - ticker.nanos()));
             var context =
                     GrpcCallContext.createDefault()
@@ -508,11 +511,11 @@ final class Requests implements AutoCloseable {
                                 permission(request),
                                 failed.getCause() == null ? failed : failed.getCause());
                 leaveIfSilent(refused);
-                if (!TRANSIENT.contains(refused.code)
-                        || end - ticker.nanos() <= RETRY_TIME_MIN.toNanos()) {
+                long rest = end - ticker.nanos();
+                if (!TRANSIENT.contains(refused.code) || rest <= RETRY_TIME_MIN.toNanos()) {
                     throw refused;
                 }
-                pause(resource);
+                pause(resource, Duration.ofNanos(Math.min(pause, rest / 2)));
                 channel.resetConnectBackoff();
             } catch (InterruptedException stopped) {
                 sent.cancel(true);
@@ -547,9 +550,9 @@ final class Requests implements AutoCloseable {
         }
     }
 
-    private void pause(String resource) {
+    private void pause(String resource, Duration time) {
         try {
-            ticker.sleep(PAUSE);
+            ticker.sleep(time);
         } catch (InterruptedException stopped) {
             throw interrupted(resource, stopped);
         }
