@@ -3,6 +3,8 @@ package io.doudou.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.doudou.codec.Scalar;
 import io.doudou.fault.Fault;
 import io.doudou.http.Call;
@@ -154,6 +156,13 @@ class MeantRouteTest {
                                 client.none(
                                         Call.of("Drop", "DELETE", "/users")
                                                 .content("application/json", json)))
+                .hasMessageContaining("takes no body");
+        var chunks = new ByteArrayInputStream(json.getBytes(UTF_8));
+        assertThatThrownBy(
+                        () ->
+                                client.none(
+                                        Call.of("Drop", "DELETE", "/users")
+                                                .content("application/json", chunks)))
                 .hasMessageContaining("takes no body");
         assertThatThrownBy(
                         () ->

@@ -19,9 +19,10 @@ final class CallSites {
                 .orElse(UNKNOWN);
     }
 
-    /** Whether the current thread runs any code of the program. */
+    /** Whether the current thread runs any code of the program, if only a method reference. */
     static boolean hasCaller() {
-        return !caller().equals(UNKNOWN);
+        return StackWalker.getInstance(StackWalker.Option.SHOW_HIDDEN_FRAMES)
+                .walk(frames -> frames.anyMatch(frame -> !isLibrary(frame.getClassName())));
     }
 
     static String in(StackTraceElement[] stack) {

@@ -11,7 +11,7 @@ import java.lang.annotation.Target;
 /**
  * Marks a component whose keys span all tenants, in a table with a {@link TenantId}. A primary key
  * or unique constraint with it is unique among all tenants, and its foreign key may refer to the
- * row of any. The rows themselves stay hidden.
+ * row of any, or cascade from a shared one. The rows themselves stay hidden.
  */
 @Api
 @Documented

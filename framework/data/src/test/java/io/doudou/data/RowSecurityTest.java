@@ -179,7 +179,7 @@ class RowSecurityTest {
                         assertThat(Tenant.ALL.call(() -> texts(database)))
                                 .containsExactly("of a", "of b");
                         assertThatThrownBy(() -> texts(database))
-                                .hasMessageContaining("tenant_is_missing");
+                                .hasMessageContainingAll("tenant_is_missing", "Tenant.of(id).run");
                     });
         }
     }

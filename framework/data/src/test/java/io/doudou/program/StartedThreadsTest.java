@@ -11,6 +11,7 @@ import io.doudou.data.Database;
 import io.doudou.data.DatabaseOptions;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
+import io.doudou.data.LibraryTasks;
 import io.doudou.data.schema.Tables;
 import io.doudou.data.transaction.Posting;
 import io.doudou.data.transaction.PostingDao;
@@ -29,6 +30,8 @@ import java.util.concurrent.Executors;
  * Threads that a transaction starts. Outside the library's packages, whose own threads may write.
  */
 class StartedThreadsTest {
+
+    private static final String INSERT = "insert into posting values (1, 0)";
 
     @AutoClose private Database database;
     private PostingDao postings;
@@ -145,7 +148,7 @@ class StartedThreadsTest {
     @Test
     void aThreadWithoutCodeOfTheProgramWritesWithoutAWarning() {
         open("0.6.0");
-        Runnable ofLibrary = database.jooq().query("insert into posting values (1, 0)")::execute;
+        var ofLibrary = LibraryTasks.executing(database.jooq().query(INSERT));
 
         try (var log = new LogLines(Database.class)) {
             database.transaction(
@@ -153,5 +156,16 @@ class StartedThreadsTest {
             assertThat(log.with("a transaction has started")).isEmpty();
         }
         assertThat(postings.countAll()).isOne();
+    }
+
+    @Test
+    void aMethodReferenceIsCodeOfTheProgram() {
+        open("0.6.0");
+        Runnable reference = database.jooq().query(INSERT)::execute;
+        Runnable work = () -> Bounded.joined(runAsync(reference, Thread::startVirtualThread));
+
+        assertThatThrownBy(() -> database.transaction(work::run))
+                .hasStackTraceContaining("a transaction has started");
+        assertThat(postings.countAll()).isZero();
     }
 }

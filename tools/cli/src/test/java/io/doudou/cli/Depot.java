@@ -108,12 +108,24 @@ record Depot(Path root) {
             String line,
             UnaryOperator<Program> kubectl,
             Ticker ticker) {
+        return run(Map.of("GDD_ENV", profile), where, line, kubectl, ticker);
+    }
+
+    CommandRun run(Map<String, String> variables, String line) {
+        return run(variables, "", line, UnaryOperator.identity(), Ticker.system());
+    }
+
+    private CommandRun run(
+            Map<String, String> variables,
+            String where,
+            String line,
+            UnaryOperator<Program> kubectl,
+            Ticker ticker) {
         var shell =
                 new RepositoryShell(
                         root,
                         it -> it.command().getFirst().equals("kubectl") ? kubectl.apply(it) : it);
-        return CommandRun.of(
-                shell, root.resolve(where), Map.of("GDD_ENV", profile), ticker, line.split(" "));
+        return CommandRun.of(shell, root.resolve(where), variables, ticker, line.split(" "));
     }
 
     String read(String file) throws IOException {

@@ -112,6 +112,11 @@ class OneProcessShippingTest {
         assertThat(depot.succeeds("prod", "", "svc settings"))
                 .doesNotContain("are new", "profile's value");
         assertThat(settings(depot, "desk")).isEqualTo(desk);
+
+        var variables = Map.of("GDD_ENV", "prod", "STOCK_SUPPLIER", "secret-of-ci");
+        assertThat(depot.run(variables, "svc settings").output())
+                .contains("profile's value of STOCK_SUPPLIER")
+                .doesNotContain("secret-of");
     }
 
     @Test

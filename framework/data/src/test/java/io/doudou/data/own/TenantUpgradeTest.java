@@ -116,6 +116,48 @@ class TenantUpgradeTest {
                 .contains(kind, "rows of Forgotten");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "0.5.0, on delete cascade, WARNING",
+        "0.6.0, on delete cascade, ERROR",
+        "0.6.0, ON DELETE SET NULL, ERROR"
+    })
+    void deletingASharedRowMustNotReachTheRowsOfAllTenants(
+            String defaults, String options, String kind) {
+        assertThat(problemsOfReference(defaults, options, "@TenantId String org, %s Long plan"))
+                .singleElement()
+                .asString()
+                .contains(kind, "rows of all tenants in seat", options);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "on delete restrict, '@TenantId String org, %s Long plan'",
+        "on delete cascade, '@TenantId String org, @Global %s Long plan'",
+        "on delete cascade, '@TenantId %s Long plan'"
+    })
+    void theTenantItselfAndAGlobalReferenceMayCascade(String options, String components) {
+        assertThat(problemsOfReference("0.6.0", options, components)).isEmpty();
+    }
+
+    private static List<String> problemsOfReference(
+            String defaults, String options, String components) {
+        var reference =
+                """
+                @ManyToOne(targetEntity = Plan.class)
+                @JoinColumn(foreignKey = @ForeignKey(options = "%s"))
+                """
+                        .formatted(options);
+        var files =
+                Map.of(
+                        "saas.Plan",
+                        "@Shared @Table public record Plan(@Id long id) {}",
+                        "saas.Seat",
+                        "@Table public record Seat(@Id @GeneratedValue long id, %s) {}"
+                                .formatted(components.formatted(reference)));
+        return Sources.compile(false, files, "-Adoudou.defaults=" + defaults).problems();
+    }
+
     @Test
     void theContractNoticesARemovedTenantAndAcceptsTheFileOfTheOldProject() throws Exception {
         var open =

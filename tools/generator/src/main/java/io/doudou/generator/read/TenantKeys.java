@@ -28,6 +28,9 @@ record TenantKeys(ReaderContext context, Site site, Map<String, Table> targets) 
     private static final Pattern SETS_COLUMNS =
             Pattern.compile("(?i)\\bon\\s+\\w+\\s+set\\s+(null|default)");
 
+    private static final Pattern SPREADS =
+            Pattern.compile("(?i)\\bon\\s+delete\\s+(cascade|set\\s+(null|default))");
+
     Table of(Table table) {
         return of(table, true);
     }
@@ -41,6 +44,7 @@ record TenantKeys(ReaderContext context, Site site, Map<String, Table> targets) 
         }
         var tenant = table.tenant().orElseThrow();
         checkKey(table, tenant);
+        table.rules().foreignKeys().forEach(key -> checkDeletion(table, key));
         var rules =
                 new Table.Rules(
                         indexes(table, tenant.name(), declaresTenant),
@@ -79,6 +83,23 @@ record TenantKeys(ReaderContext context, Site site, Map<String, Table> targets) 
                                     table.name(),
                                     tenant.component(),
                                     table.key().getFirst().component()));
+        }
+    }
+
+    /** Every tenant may delete a shared row, and its foreign keys act on the rows of all. */
+    private void checkDeletion(Table table, Table.ForeignKey key) {
+        var target = targets.get(key.table());
+        var action = SPREADS.matcher(key.options());
+        if (target != null
+                && target.tenant().isEmpty()
+                && action.find()
+                && !isTenant(table, key.column())
+                && !isGlobal(table, key.column())) {
+            context.report(
+                    StricterRule.CLOSED_TENANTS,
+                    site,
+                    "a tenant that deletes a row of the shared table %s would change the rows of all tenants in %s: drop \"%s\" from %s, and change those rows first"
+                            .formatted(target.name(), table.name(), action.group(), key.column()));
         }
     }
 
