@@ -22,6 +22,9 @@ import java.util.Set;
 @Api
 public final class JsonFields {
 
+    private static final int UNKNOWN_NAMES_MAX = 20;
+    private static final int NAME_LENGTH_MAX = 64;
+
     private static final JsonFields NONE = new JsonFields(List.of(), null, Map.of(), Rest.NONE);
 
     private final Field[] fields;
@@ -43,6 +46,10 @@ public final class JsonFields {
     private final Count count;
     private final boolean ignoresCase;
 
+    /** The name of the record if it is a partial update, and else empty. */
+    private final String partialUpdate;
+
+    private final WarnOnce warningOfUnknown = new WarnOnce(UNKNOWN_NAMES_MAX);
     private final WarnOnce warning = new WarnOnce();
     private final WarnOnce warningOfCase = new WarnOnce();
 
@@ -51,7 +58,7 @@ public final class JsonFields {
             @Nullable Set<String> ignoredNames,
             Map<String, Case> cases,
             Rest rest) {
-        this(fields, ignoredNames, cases, rest, Count.ANY, false);
+        this(fields, ignoredNames, cases, rest, Count.ANY, false, "");
     }
 
     private JsonFields(
@@ -60,7 +67,9 @@ public final class JsonFields {
             Map<String, Case> cases,
             Rest rest,
             Count count,
-            boolean ignoresCase) {
+            boolean ignoresCase,
+            String partialUpdate) {
+        this.partialUpdate = partialUpdate;
         this.ignoresCase = ignoresCase;
         this.count = count;
         this.ignoredNames = ignoredNames;
@@ -174,12 +183,47 @@ public final class JsonFields {
     /** Returns a copy that limits the number of members. Call this last. */
     public JsonFields counted(int min, int max) {
         return new JsonFields(
-                List.of(fields), ignoredNames, cases, rest, new Count(min, max), ignoresCase);
+                List.of(fields),
+                ignoredNames,
+                cases,
+                rest,
+                new Count(min, max),
+                ignoresCase,
+                partialUpdate);
     }
 
     /** Returns a copy whose names requests and events may write in any case. Call this last. */
     public JsonFields inAnyCase() {
-        return new JsonFields(List.of(fields), ignoredNames, cases, rest, count, true);
+        return new JsonFields(
+                List.of(fields), ignoredNames, cases, rest, count, true, partialUpdate);
+    }
+
+    /**
+     * Returns a copy that logs the unknown members of requests. Call this last.
+     *
+     * @param record the name for that warning
+     */
+    public JsonFields ofPartialUpdate(String record) {
+        return new JsonFields(
+                List.of(fields), ignoredNames, cases, rest, count, ignoresCase, record);
+    }
+
+    /** The caller of a partial update takes a mistyped member for a change that was made. */
+    void warnOfUnknown(String name) {
+        if (partialUpdate.isEmpty()) {
+            return;
+        }
+        var shown = name.substring(0, Math.min(name.length(), NAME_LENGTH_MAX));
+        if (warningOfUnknown.isDue(shown)) {
+            System.getLogger(JsonFields.class.getName())
+                    .log(
+                            System.Logger.Level.WARNING,
+                            "a partial update has the member {0}, which changes nothing because {1}"
+                                    + " lacks it: write @NoOtherMembers on {1} to refuse such a"
+                                    + " request",
+                            shown.replaceAll("[^\\p{L}\\p{N}_.-]", "?"),
+                            partialUpdate);
+        }
     }
 
     /** For a tolerant request: the field that accepts this name in another case, or -1. */

@@ -238,6 +238,8 @@ final class JsonTextObject extends JsonObject {
         // A newer service may respond with more members.
         if (fields.refuses(name) && cursor.origin().checksConstraints()) {
             cursor.problem("is not known");
+        } else if (cursor.origin() == Origin.REQUEST) {
+            fields.warnOfUnknown(name);
         }
         if (remainder == null) {
             skipMember();

@@ -247,8 +247,7 @@ public enum StricterRule {
     MEANT_ROUTES(
             "0.6.0",
             "at run time: a path variable whose value leads to another route, such as an empty last"
-                    + " one; a body that a DELETE would drop; a partial update with an unknown"
-                    + " member"),
+                    + " one; a body that a DELETE would drop"),
     REPLICATED_EVENTS(
             "0.6.0",
             "no error, but a wait: an outbox keeps an event until a replica of Redis has it"),

@@ -47,12 +47,12 @@ final class Decrements {
         for (var rest = value; !target.equals(rest); ) {
             switch (rest) {
                 case QOM.Sub<?> difference -> {
-                    sum += number(difference.$arg2());
+                    sum = plus(sum, number(difference.$arg2()));
                     rest = difference.$arg1();
                 }
                 case QOM.Add<?> addition -> {
                     double added = number(addition.$arg2());
-                    sum -= Double.isNaN(added) ? 0 : added;
+                    sum = Double.isNaN(added) ? sum : plus(sum, -added);
                     rest = addition.$arg1();
                 }
                 case null, default -> {
@@ -61,6 +61,13 @@ final class Decrements {
             }
         }
         return sum;
+    }
+
+    /** In decimal digits, in which 12.30 and 0.40 are no more than 12.70. */
+    private static double plus(double left, double right) {
+        return Double.isFinite(left + right)
+                ? BigDecimal.valueOf(left).add(BigDecimal.valueOf(right)).doubleValue()
+                : left + right;
     }
 
     private static double number(Field<?> operand) {

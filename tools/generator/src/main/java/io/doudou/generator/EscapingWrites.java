@@ -7,6 +7,7 @@ import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.NewClassTree;
+import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 
@@ -50,8 +51,7 @@ final class EscapingWrites extends BodyScanner {
             Pattern.compile("java\\.util\\.[\\w.]+\\.parallel(Stream)?");
 
     private static final Pattern GIVES_CONTEXT =
-            Pattern.compile(
-                    "io\\.doudou\\.call\\.Call(er|Scope)\\.(run|call)|.*\\.transaction(Result)?");
+            Pattern.compile("io\\.doudou\\.call\\.Call(er|Scope)\\.(run|call)");
 
     private static final String DATABASE = "io.doudou.data.Database.";
 
@@ -65,6 +65,7 @@ final class EscapingWrites extends BodyScanner {
             Pattern.compile("io\\.doudou\\.data\\.Dao\\.(insert|updat|upsert|delete)\\w*");
 
     private final boolean isError;
+    private final Set<Tree> reported = new HashSet<>();
 
     EscapingWrites(ProcessingEnvironment environment, boolean isError) {
         super(environment);
@@ -79,15 +80,19 @@ final class EscapingWrites extends BodyScanner {
                         && tasksOf(each).stream()
                                 .flatMap(it -> callsIn(it).stream())
                                 .anyMatch(this::writes)) {
-                    report(isError, PROBLEM, each.getLeaf());
+                    reportOnce(PROBLEM, each.getLeaf());
                 }
             }
-            return null;
-        }
-        if (usesCommonPool(call) && writesWithoutContext()) {
-            report(isError, ON_COMMON_POOL, call);
+        } else if (usesCommonPool(call) && writesWithoutContext()) {
+            reportOnce(ON_COMMON_POOL, call);
         }
         return super.visitMethodInvocation(call, null);
+    }
+
+    private void reportOnce(String problem, Tree start) {
+        if (reported.add(start)) {
+            report(isError, problem, start);
+        }
     }
 
     private boolean usesCommonPool(MethodInvocationTree call) {

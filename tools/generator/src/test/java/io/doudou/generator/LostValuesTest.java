@@ -3,6 +3,7 @@ package io.doudou.generator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.codec.JsonCodec;
+import io.doudou.codec.JsonFields;
 import io.doudou.generator.Compilation.Compiler;
 import io.doudou.http.form.XmlWriter;
 import io.doudou.service.Reply;
@@ -17,7 +18,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.io.IOException;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,6 +39,8 @@ class LostValuesTest {
                 String getItems(Optional<Filter> filter);
                 String getHits(Optional<Search> search);
                 @Patch("/owner") void edit(Edit edit);
+                record Whole(String name, Change<Optional<String>> note) {}
+                void putOwner(Whole whole);
                 Reply<String> postImport();
                 @Deprecated @Sunset("2027-06-01")
                 String getPrice(@Default("007") int a, @Default(".5") double b, @Default("+5") int c);
@@ -48,6 +50,7 @@ class LostValuesTest {
                     public String getItems(Optional<Filter> filter) { return filter.toString(); }
                     public String getHits(Optional<Search> search) { return search.toString(); }
                     public void edit(Edit edit) {}
+                    public void putOwner(Whole whole) {}
                     @Deprecated public String getPrice(int a, double b, int c) { return a + " " + b + " " + c; }
                     public Reply<String> postImport() { return Reply.of("a").withStatus(202).withTag("v1"); }
                 }
@@ -123,32 +126,28 @@ class LostValuesTest {
     }
 
     @Test
-    void anUnknownMemberOfAPartialUpdateIsRefusedOnlyWithTheNewDefaults() throws Exception {
-        patch("application/json", "{'adress':null}");
+    void eachUnknownMemberOfAPartialUpdateIsLoggedOnce() throws Exception {
+        try (var lines = new LogLines(JsonFields.class)) {
+            patch("application/json", "{'version':1,'details':{'name':'a'}}");
+            var read = "{\"id\":1,\"name\":\"a\"}";
+            var sentBack = shop.send("PUT", "/owner", read, "Content-Type", "application/json");
+            assertThat(sentBack.statusCode()).as(sentBack.body()).isEqualTo(204);
+            assertThat(lines.with("a partial update")).isEmpty();
 
-        var compiled = Compiled.file(source(folder, SHOP), "-Adoudou.defaults=0.6.0");
-        try (var strict = ServedFixture.of(compiled, "shop.Shop", "shop.Shop$Served")) {
-            assertThat(
-                            patch(
-                                            strict,
-                                            "application/json",
-                                            "{'version':1,'details':{'name':'a'}}")
-                                    .statusCode())
-                    .isEqualTo(204);
-            assertThat(patch(strict, "application/json", "{'details':{},'Address':null}").body())
-                    .contains("Address", "is not known");
-            assertThat(patch(strict, "application/json", "{'details':{'nmae':'a'}}").body())
-                    .contains("details.nmae", "is not known");
+            for (int i = 0; i < 2; i++) {
+                patch("application/json", "{'adress':null,'details':{'nm\\nae':'a'}}");
+            }
+
+            assertThat(lines.with("a partial update"))
+                    .satisfiesExactly(
+                            it -> assertThat(it).contains("adress", "@NoOtherMembers on Edit"),
+                            it -> assertThat(it).contains("nm?ae", "@NoOtherMembers on Details"));
         }
     }
 
-    private static HttpResponse<String> patch(ServedFixture served, String type, String body)
-            throws Exception {
-        return served.send("PATCH", "/owner", body.replace('\'', '"'), "Content-Type", type);
-    }
-
     private static void patch(String type, String body) throws Exception {
-        assertThat(patch(shop, type, body).statusCode()).isEqualTo(204);
+        var response = shop.send("PATCH", "/owner", body.replace('\'', '"'), "Content-Type", type);
+        assertThat(response.statusCode()).isEqualTo(204);
     }
 
     @Test

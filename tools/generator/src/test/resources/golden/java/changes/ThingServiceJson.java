@@ -28,7 +28,8 @@ final class ThingServiceJson {
                     .optional("part")
                     .optional("tags")
                     .optional("code")
-                    .optional("owner");
+                    .optional("owner")
+                    .ofPartialUpdate("ThingChange");
 
     private ThingServiceJson() {}
 

@@ -44,10 +44,11 @@ class EscapingWritesTest {
                         inTransaction(
                                 "java.util.List.of(1L).parallelStream().forEach(_ ->"
                                     + " io.doudou.call.Caller.named(\"ada\").run(this::free));"),
+                        inTransaction(inTransaction("CompletableFuture.runAsync(this::free);")),
                         inTransaction("later(pool);"));
 
         assertThat(problems)
-                .hasSize(6)
+                .hasSize(7)
                 .allMatch(
                         it ->
                                 it.matches(
@@ -63,8 +64,13 @@ class EscapingWritesTest {
                                 "0.6.0",
                                 "CompletableFuture.runAsync(() ->"
                                         + " io.doudou.call.Tenant.of(\"a\").run(this::free));",
+                                "CompletableFuture.runAsync(() -> database.transaction(() -> {"
+                                        + " free(); }));",
+                                inTransaction(
+                                        "database.afterCommit(() ->"
+                                                + " CompletableFuture.runAsync(this::free));"),
                                 ids + ".parallelStream().distinct().forEach(rooms()::delete);"))
-                .hasSize(2)
+                .hasSize(4)
                 .allMatch(it -> it.matches("ERROR .* this task writes in a parallel stream.*"));
         assertThat(
                         compile(
@@ -72,8 +78,6 @@ class EscapingWritesTest {
                                 "CompletableFuture.runAsync(this::free, pool);",
                                 "CompletableFuture.runAsync(() ->"
                                         + " io.doudou.call.Caller.PROGRAM.run(this::free));",
-                                "CompletableFuture.runAsync(() -> database.transaction(() -> {"
-                                        + " free(); }));",
                                 ids
                                         + ".parallelStream().map(rooms()::get).toList().stream().forEach(it"
                                         + " -> free());"))

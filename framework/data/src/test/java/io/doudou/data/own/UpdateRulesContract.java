@@ -5,6 +5,8 @@ import static io.doudou.data.own.StockTable.STOCK;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import static java.math.RoundingMode.HALF_UP;
+
 import io.doudou.call.Caller;
 import io.doudou.data.Conditions;
 import io.doudou.data.Database;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.Parameter;
 
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -166,6 +169,24 @@ abstract class UpdateRulesContract {
         database.unchecked(() -> stocks.updating().set(STOCK.UNITS, less).where(FIRST).execute());
 
         assertThat(stocks.get(1L).orElseThrow().units()).isEqualTo(6);
+    }
+
+    @Test
+    void theSumOfAnAmountAndItsFeeGuardsBoth() {
+        var amount = new BigDecimal("12.30");
+        var fee = new BigDecimal("0.40");
+        var balance = SavingsTable.SAVINGS.BALANCE;
+        Tables.update(database, Savings.class);
+        var savings = SavingsDao.of(database);
+        savings.insert(new Savings(1, amount.add(fee)));
+
+        savings.updating()
+                .set(balance, balance.minus(amount).minus(fee))
+                .where(balance.ge(amount.add(fee)))
+                .execute();
+
+        // SQLite calculates with doubles.
+        assertThat(savings.get(1L).orElseThrow().balance().setScale(2, HALF_UP)).isZero();
     }
 
     @Test

@@ -13,7 +13,6 @@ import io.doudou.generator.model.Declaration;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
-import io.doudou.release.StricterRule;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,11 +34,13 @@ final class CodecsWriter {
     private final Constants constants;
     private final ReadCode readCode;
     private final WriteCode writeCode;
+    private final Set<String> partialUpdates;
 
     CodecsWriter(Service service, CodecNames names) {
         this.service = service;
         this.types = new JavaTypes(service);
         this.names = names;
+        this.partialUpdates = PartialUpdates.of(service);
         this.constants = new Constants(names.constants());
         this.writeCode = new WriteCode(service, names);
         this.readCode = new ReadCode(service, names, new LimitCode(constants), writeCode);
@@ -231,7 +232,7 @@ final class CodecsWriter {
                     .add(cases.of(each));
         }
         record.foreign().fixed().forEach(each -> value.add(".optional($S)", each.member()));
-        if (service.options().strict() || record.closed() || isPartialUpdate(record)) {
+        if (service.options().strict() || record.closed()) {
             value.add(".closed($L)", discriminators(record));
         }
         if (!record.memberCount().equals(Declaration.RecordType.ANY_COUNT)) {
@@ -240,16 +241,11 @@ final class CodecsWriter {
         if (service.options().readsNamesInAnyCase()) {
             value.add(".inAnyCase()");
         }
+        if (partialUpdates.contains(record.name())) {
+            value.add(".ofPartialUpdate($S)", record.javaName().simpleName());
+        }
         return Constants.field(
                 ModuleClasses.JSON_FIELDS, names.fields(record.name()), value.build());
-    }
-
-    /** Its caller would take a mistyped member for a change that was made. */
-    private boolean isPartialUpdate(Declaration.RecordType record) {
-        var components = record.components();
-        return StricterRule.MEANT_ROUTES.binds(service.options().defaults())
-                && components.stream().anyMatch(it -> it.use().type() instanceof Type.ChangeOf)
-                && components.stream().noneMatch(it -> it.hints().isFlattened());
     }
 
     private CodeBlock rest(Declaration.RecordType record, Component component) {
