@@ -14,6 +14,7 @@ import io.doudou.data.TransactionConflict;
 import io.doudou.testkit.ServerProcess;
 import io.doudou.time.Ticker;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,19 +33,20 @@ final class CountingNode implements AutoCloseable {
      * Starts the process.
      *
      * @param topic {@code mails} makes it another program, with another broker
-     * @param classPath may begin with the classes of an earlier release
      */
-    CountingNode(String name, String topic, String url, String classPath, long seed) {
+    CountingNode(String name, String topic, String url, Release release, long seed) {
         this.name = name;
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         process.begin(
                 List.of(
+                        "env",
+                        "GDD_DEFAULTS=" + release.defaults(),
                         java,
                         "-Xmx128m",
                         "-XX:TieredStopAtLevel=1",
                         "-XX:+UseSerialGC",
                         "-cp",
-                        classPath,
+                        release.classPath(),
                         Program.class.getName(),
                         name,
                         topic,
@@ -93,6 +95,17 @@ final class CountingNode implements AutoCloseable {
         return "%s accepted %d and handled %d:\n"
                         .formatted(name, said("accepted").size(), said("handled").size())
                 + String.join("\n", lines.distinct().toList());
+    }
+
+    /** The classes and the defaults that a node has. */
+    record Release(String classPath, String defaults) {
+
+        static final Release TODAY = new Release(System.getProperty("java.class.path"), "");
+
+        /** With today's defaults, the database would take an earlier outbox for a plain broker. */
+        static Release earlier(String version, Path outbox) {
+            return new Release(outbox + File.pathSeparator + TODAY.classPath(), version);
+        }
     }
 
     /** Ends with the process that has started it. */

@@ -3,6 +3,7 @@ package io.doudou.data.outbox;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.doudou.data.Dialect;
+import io.doudou.data.outbox.CountingNode.Release;
 import io.doudou.data.outbox.FaultyCluster.Trouble;
 import io.doudou.time.Ticker;
 
@@ -11,7 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-import java.io.File;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,8 +28,6 @@ class DatabaseFaultsTest {
     /** The commit of release 0.2.0. */
     private static final String PREVIOUS_RELEASE = "991f2194";
 
-    private static final String CLASS_PATH = System.getProperty("java.class.path");
-
     private final long seed = Long.getLong("seed", 49);
 
     /** Each fault once; the soak has all of them on both servers. */
@@ -44,8 +42,8 @@ class DatabaseFaultsTest {
 
     private int run(Dialect dialect, Trouble... troubles) throws Exception {
         try (var cluster = new FaultyCluster(dialect, seed)) {
-            cluster.add("a", "orders", CLASS_PATH);
-            cluster.add("b", "orders", CLASS_PATH);
+            cluster.add("a", "orders", Release.TODAY);
+            cluster.add("b", "orders", Release.TODAY);
             for (var trouble : shuffled(troubles, new Random(seed))) {
                 cluster.suffer(trouble);
             }
@@ -67,10 +65,10 @@ class DatabaseFaultsTest {
         var end = Ticker.system().now().plusSeconds(Math.round(minutes * 60));
         var random = new Random(seed);
         try (var cluster = new FaultyCluster(dialect, seed)) {
-            cluster.add("a", "orders", CLASS_PATH);
-            cluster.add("b", "orders", CLASS_PATH);
-            cluster.add("previous", "orders", earlier + File.pathSeparator + CLASS_PATH);
-            cluster.add("other", "mails", CLASS_PATH);
+            cluster.add("a", "orders", Release.TODAY);
+            cluster.add("b", "orders", Release.TODAY);
+            cluster.add("previous", "orders", Release.earlier("0.2.0", earlier));
+            cluster.add("other", "mails", Release.TODAY);
             do {
                 for (var trouble : shuffled(Trouble.values(), random)) {
                     report(dialect, trouble, cluster.suffer(trouble));

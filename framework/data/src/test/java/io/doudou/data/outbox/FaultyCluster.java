@@ -11,6 +11,7 @@ import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
 import io.doudou.data.PostgresStandby;
 import io.doudou.data.Relay;
+import io.doudou.data.outbox.CountingNode.Release;
 import io.doudou.testkit.DatabaseServer;
 import io.doudou.time.Ticker;
 
@@ -66,8 +67,8 @@ final class FaultyCluster implements AutoCloseable {
     }
 
     /** Returns when an event of the new node was handled. */
-    void add(String name, String topic, String classPath) {
-        var node = new CountingNode(name, topic, relay.url(), classPath, seed + nodes.size());
+    void add(String name, String topic, Release release) {
+        var node = new CountingNode(name, topic, relay.url(), release, seed + nodes.size());
         nodes.add(node);
         awaitHandling(List.of(node));
     }
