@@ -6,6 +6,7 @@ import io.doudou.app.Application;
 import io.doudou.http.Routes;
 import io.doudou.option.Settings;
 import io.doudou.protobuf.ProtoFields;
+import io.doudou.release.ProjectDefaults;
 
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
@@ -80,6 +81,11 @@ class ConnectSuiteTest {
                             "/(no-request|multiple-requests)", "code: 13 .*expected code 12", 4),
                     new Difference("/unexpected-content-type", "wanted 415; got 404", 1));
 
+    /** A unary method may write, so its deadline is the server's time limit. */
+    private static final Difference RUNS_TO_ITS_END =
+            new Difference(
+                    "Deadline Propagation/.*/unary/success", "did not echo back a timeout", 4);
+
     private static final List<Difference> OF_CLIENT =
             List.of(
                     new Difference(
@@ -115,8 +121,20 @@ class ConnectSuiteTest {
 
     @Test
     void theServerDiffersOnlyAsDocumented() throws Exception {
+        // Where no method runs to its end, each one has the deadline of its caller.
+        assertOnly(OF_SERVER, serverFailures("0.5.0").stream());
+
+        var today = serverFailures("");
+        assertThat(today).filteredOn(RUNS_TO_ITS_END::explains).hasSize(RUNS_TO_ITS_END.count());
+        assertOnly(OF_SERVER, today.stream().filter(each -> !RUNS_TO_ITS_END.explains(each)));
+    }
+
+    private static List<String> serverFailures(String defaults) throws Exception {
         var server = classes.loadClass("connectrpc.conformance.v1.EchoServer");
-        try (var application = Application.with(Settings.load(new String[0], SETTINGS, folder))) {
+        var settings =
+                Settings.load(new String[0], SETTINGS, folder)
+                        .with(ProjectDefaults.SETTING, defaults);
+        try (var application = Application.with(settings)) {
             application.serve((Routes) server.getMethod("routes").invoke(null)).start();
             var address = addressFile(URI.create(application.address()).getPort());
             // A cold JVM misses the deadline of two seconds in some cases.
@@ -128,8 +146,9 @@ class ConnectSuiteTest {
                     "-c",
                     ANNOUNCER,
                     address.toString());
-            var failures = failures("server", 374, "--", "sh", "-c", ANNOUNCER, address.toString());
-            assertOnly(OF_SERVER, failures.map(ConnectSuiteTest::withoutOwnDetails));
+            return failures("server", 374, "--", "sh", "-c", ANNOUNCER, address.toString())
+                    .map(ConnectSuiteTest::withoutOwnDetails)
+                    .toList();
         }
     }
 
