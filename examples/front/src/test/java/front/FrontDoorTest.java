@@ -101,8 +101,14 @@ class FrontDoorTest {
             browser.open(front + "/docs");
             browser.await("document.querySelectorAll('.opblock').length === 2");
             browser.click("[data-path='/books/{id}'] a");
-            browser.await("!!document.querySelector('.execute')");
-            browser.eval("ui.specActions.changeParam(['/books/{id}', 'get'], 'id', 'path', '7')");
+            // The viewer shows its button before it can call the operation, and the field after.
+            var field = "document.querySelector('[data-param-name=id] input')";
+            browser.await("!!" + field);
+            browser.eval(field + ".focus()");
+            browser.press("7");
+            // The viewer takes a typed value after a pause.
+            var values = "ui.specSelectors.parameterValues(['/books/{id}', 'get'])";
+            browser.await(values + ".get('path.id') === '7'");
             browser.click(".execute");
             browser.await("document.body.innerText.includes('\"title\": \"Emma\"')");
 
