@@ -24,14 +24,19 @@ record DriverLimits(String url, Dialect dialect) {
     /** Limits connecting and logging in; {@link #endLogin} must follow. */
     Properties forLogin(Properties properties) {
         if (dialect.engine() instanceof ServerEngine server) {
-            long usual = server.timeoutUnit().convert(Duration.ofSeconds(LOGIN_SECONDS));
-            var limit = parameter("connectTimeout").orElse(Long.toString(usual));
+            var limit = loginLimit(server);
             properties.setProperty("connectTimeout", limit);
             if (limitsReadsOfLogin()) {
                 properties.setProperty("socketTimeout", limit);
             }
         }
         return properties;
+    }
+
+    /** In the unit of the driver. */
+    private String loginLimit(ServerEngine server) {
+        long usual = server.timeoutUnit().convert(Duration.ofSeconds(LOGIN_SECONDS));
+        return parameter("connectTimeout").orElse(Long.toString(usual));
     }
 
     /** Limits the logins of a library that takes only a URL. */
@@ -54,9 +59,17 @@ record DriverLimits(String url, Dialect dialect) {
         return limited;
     }
 
+    /** Limits the statements that set up a new connection, which nothing watches yet. */
+    void beginSetUp(Connection connection) throws SQLException {
+        if (!hasReadLimit() && dialect.engine() instanceof ServerEngine server) {
+            long millis = server.timeoutUnit().toMillis(Long.parseLong(loginLimit(server)));
+            connection.setNetworkTimeout(Runnable::run, Math.clamp(millis, 0, Integer.MAX_VALUE));
+        }
+    }
+
     /** Lifts the limit on reads, which would cut off long statements. */
     Connection endLogin(Connection connection) throws SQLException {
-        if (limitsReadsOfLogin()) {
+        if (!hasReadLimit() && dialect.engine() instanceof ServerEngine) {
             connection.setNetworkTimeout(Runnable::run, 0);
         }
         return connection;

@@ -113,9 +113,8 @@ final class DriverSource {
                         limits.dialect().engine() instanceof ServerEngine server
                                 ? Backend.of(connection, server)
                                 : Optional.<Backend>empty();
-                boolean isOwnLogin = taken == null || taken.driver() == null;
                 return new Login(
-                        isOwnLogin ? limits.endLogin(connection) : connection,
+                        isOwnLogin() ? limits.endLogin(connection) : connection,
                         sockets.socket(),
                         backend);
             } catch (SQLException failure) {
@@ -133,6 +132,9 @@ final class DriverSource {
                                         ? MariaDbTls.connect(current, this::open)
                                         : open(current));
         try {
+            if (isOwnLogin()) {
+                limits.beginSetUp(connection);
+            }
             isBehindPooler |= limits.dialect().engine().adaptToPooler(connection, address.url());
             if (taken != null) {
                 taken.initialize(connection);
@@ -150,6 +152,10 @@ final class DriverSource {
             connection.close();
             throw failure;
         }
+    }
+
+    private boolean isOwnLogin() {
+        return taken == null || taken.driver() == null;
     }
 
     private Connection open(DatabaseAddress at) throws SQLException {

@@ -6,10 +6,12 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** A TCP proxy in front of a database server on this machine, which can fall silent or move. */
 public final class Relay implements AutoCloseable {
@@ -20,6 +22,7 @@ public final class Relay implements AutoCloseable {
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final Set<Socket> silent = ConcurrentHashMap.newKeySet();
     private final AtomicInteger accepted = new AtomicInteger();
+    private final AtomicReference<String> silencingText = new AtomicReference<>("");
     private final String url;
 
     private volatile List<Integer> ports;
@@ -44,6 +47,16 @@ public final class Relay implements AutoCloseable {
     /** The open connections stay open, and pass on nothing any more. */
     public void silenceOpen() {
         silent.addAll(sockets);
+    }
+
+    /** The next connection that sends this text without TLS falls silent before it. */
+    public void silenceAt(String text) {
+        silencingText.set(text);
+    }
+
+    /** Whether a connection has fallen silent, and is not closed. */
+    public boolean hasSilent() {
+        return silent.stream().anyMatch(sockets::contains);
     }
 
     /** Closes the silent connections, as the server's TCP keepalive would in the end. */
@@ -100,7 +113,8 @@ public final class Relay implements AutoCloseable {
         try {
             to.setTcpNoDelay(true);
             for (int count;
-                    (count = from.getInputStream().read(bytes)) >= 0 && !silent.contains(from); ) {
+                    (count = from.getInputStream().read(bytes)) >= 0
+                            && passes(from, bytes, count); ) {
                 to.getOutputStream().write(bytes, 0, count);
             }
         } catch (IOException closed) {
@@ -110,6 +124,16 @@ public final class Relay implements AutoCloseable {
             close(from);
             close(to);
         }
+    }
+
+    private boolean passes(Socket from, byte[] bytes, int count) {
+        var text = silencingText.get();
+        if (!text.isEmpty()
+                && new String(bytes, 0, count, StandardCharsets.ISO_8859_1).contains(text)
+                && silencingText.compareAndSet(text, "")) {
+            silent.add(from);
+        }
+        return !silent.contains(from);
     }
 
     private void close(Socket socket) {

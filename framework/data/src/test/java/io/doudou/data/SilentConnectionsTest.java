@@ -6,6 +6,7 @@ import static io.doudou.testkit.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
+import io.doudou.data.engine.ServerEngine;
 import io.doudou.option.Settings;
 import io.doudou.testkit.DatabaseServer;
 
@@ -48,6 +49,9 @@ class SilentConnectionsTest {
             cases.add(on(dialect, "", SilentConnectionsTest::aLongMigrationGoesOn));
             cases.add(on(dialect, "&socketTimeout=0", SilentConnectionsTest::aTimeoutHolds));
         }
+        cases.add(() -> aSilentSetUpIsRepeated(Dialect.MARIADB, ""));
+        cases.add(() -> aSilentSetUpIsRepeated(POSTGRES, ""));
+        cases.add(() -> aSilentSetUpIsRepeated(POSTGRES, "&loginTimeout=60"));
         cases.add(on(POSTGRES, "", SilentConnectionsTest::aListenerGoesOn));
         cases.add(on(POSTGRES, "&loginTimeout=60", SilentConnectionsTest::aLargeWriteEnds));
         cases.add(
@@ -125,6 +129,20 @@ class SilentConnectionsTest {
             mend.run();
             execute(second, "select * from seat");
         }
+    }
+
+    /** The pool opens its connections on one thread, so this wait would hold up all later ones. */
+    private static boolean aSilentSetUpIsRepeated(Dialect dialect, String parameters)
+            throws Exception {
+        try (var relay = new Relay(Databases.create(dialect) + parameters)) {
+            relay.silenceAt(((ServerEngine) dialect.engine()).identityQuery());
+            try (var database = open(relay.url(), 1)) {
+                execute(database, "create table seat (id int)");
+                assertThat(relay.hasSilent()).isTrue();
+                assertThat(database.<Integer>jdbc(Connection::getNetworkTimeout)).isZero();
+            }
+        }
+        return true;
     }
 
     private static void aSilentLoginOfMigrationsEnds(Relay relay, Database database) {
