@@ -282,7 +282,22 @@ public enum StricterRule {
             "0.6.0",
             "svc push writes the Kubernetes files of each environment into the folder deploy, from"
                 + " .env.example and the profile; svc deploy refuses a wrong value; the contract"
-                + " file records the wiring of a system; at run time: a missing required setting");
+                + " file records the wiring of a system; at run time: a missing required setting"),
+    CONTEXT_OF_THREADS(
+            "0.7.0",
+            "a callback without an executor that needs the caller; at run time: a write on a thread"
+                    + " that a request has started without Parallel, and a transaction that"
+                    + " returns a lazy result"),
+    COMPUTED_VALUES(
+            "0.7.0", "at run time: a value that the database computes against a constraint"),
+    WORK_FOR_ALL_TENANTS(
+            "0.7.0",
+            "at run time, in Tenant.ALL: a call that would see only one tenant, and groups that"
+                    + " would merge tenants"),
+    UNREAD_BODIES(
+            "0.7.0",
+            "at run time: a body that a method would drop, and a merge patch that would empty"
+                    + " members which it does not name");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";
