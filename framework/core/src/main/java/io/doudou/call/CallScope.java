@@ -185,6 +185,7 @@ public record CallScope(
 
     /** Runs {@code work} with this scope bound. */
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
+        DetachedTasks.watch();
         return CallState.workFor(this).<R, X>call(work);
     }
 

@@ -93,7 +93,7 @@ public final class Caller {
      * that may run on any thread, such as that of a log, asks {@link CallScope#caller}.
      *
      * @throws IllegalStateException in such a task on the common pool, as of a parallel stream,
-     *     with the defaults 0.6.0 or later
+     *     with the defaults 0.6.0 or later; with 0.7.0 also on a thread that a request has created
      */
     public static Caller current() {
         var scope = CallScope.current();

@@ -50,7 +50,7 @@ final class ContextExecutor implements Executor {
 
     private Work ofStage() {
         // One stage may follow another tenant's future; more show a loop, or a field.
-        if (hasHadStage && isOfAnotherTenant()) {
+        if ((hasHadStage && isOfAnotherTenant()) || (isOfAnotherUser() && isAddingStage())) {
             isShared = true;
         }
         hasHadStage = true;
@@ -65,6 +65,25 @@ final class ContextExecutor implements Executor {
     private boolean isOfAnotherTenant() {
         var tenant = Tenant.find();
         return tenant.isPresent() && !ofCreator.call(() -> Tenant.find().equals(tenant));
+    }
+
+    private boolean isOfAnotherUser() {
+        var caller = CallScope.current().caller();
+        return isOfAnotherTenant()
+                || (caller.isKnown()
+                        && !ofCreator.call(() -> CallScope.current().caller().equals(caller)));
+    }
+
+    /** Whether the future was complete, so that the code which adds the stage also submits it. */
+    private static boolean isAddingStage() {
+        var future = CompletableFuture.class.getName();
+        return StackWalker.getInstance()
+                .walk(
+                        frames ->
+                                frames.dropWhile(frame -> !frame.getClassName().startsWith(future))
+                                        .takeWhile(frame -> frame.getClassName().startsWith(future))
+                                        .anyMatch(
+                                                frame -> frame.getMethodName().endsWith("Async")));
     }
 
     private Work ofSubmitter() {
@@ -82,6 +101,7 @@ final class ContextExecutor implements Executor {
     private record Task(Runnable code, Work work) implements Runnable {
         @Override
         public void run() {
+            DetachedTasks.watch();
             var cancellation = Cancellation.of(work);
             work.call(
                     () -> {

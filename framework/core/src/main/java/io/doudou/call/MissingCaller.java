@@ -1,14 +1,16 @@
 package io.doudou.call;
 
 import io.doudou.release.ProjectDefaults;
+import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
 import io.doudou.warning.WarnOnce;
 import io.doudou.work.Work;
 
 import java.lang.StackWalker.StackFrame;
 import java.lang.System.Logger.Level;
+import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.Function;
 
 /**
  * Reports code that asks for its caller on a thread without a context. It would take its user for
@@ -16,24 +18,20 @@ import java.util.function.Predicate;
  */
 final class MissingCaller {
 
-    static final MissingCaller OF_PROCESS =
-            new MissingCaller(
-                    type ->
-                            StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(
-                                    ProjectDefaults.ofProgramWith(type)));
+    static final MissingCaller OF_PROCESS = new MissingCaller(ProjectDefaults::ofProgramWith);
 
     private final WarnOnce warned = new WarnOnce();
-    private final ClassValue<Boolean> isStrict;
+    private final ClassValue<ReleaseNumber> defaults;
 
     /**
-     * @param binds whether the program of a class has the defaults that refuse this
+     * @param defaultsOf those of the program of a class
      */
-    MissingCaller(Predicate<Class<?>> binds) {
-        this.isStrict =
+    MissingCaller(Function<Class<?>, ReleaseNumber> defaultsOf) {
+        this.defaults =
                 new ClassValue<>() {
                     @Override
-                    protected Boolean computeValue(Class<?> type) {
-                        return binds.test(type);
+                    protected ReleaseNumber computeValue(Class<?> type) {
+                        return defaultsOf.apply(type);
                     }
                 };
     }
@@ -47,16 +45,33 @@ final class MissingCaller {
         var problem =
                 "Caller.current() is asked on a thread that has no caller (at %s): give the task to Parallel.executor() or Parallel.on(pool), or ask before you start it; for work of the program itself, use Caller.PROGRAM.run"
                         .formatted(asker);
-        boolean isLost = Work.isOnCommonPool();
-        boolean refuses = isLost && isStrict.get(asker.getDeclaringClass());
+        var rule = ruleOfThread();
+        boolean refuses =
+                rule.isPresent() && rule.get().binds(defaults.get(asker.getDeclaringClass()));
         // The exception may go into a future that the program never reads.
         if (warned.isDue(problem)) {
-            var note = isLost && !refuses ? " (an error from doudou.defaults 0.6.0 on)" : "";
+            var note =
+                    rule.filter(_ -> !refuses)
+                            .map(
+                                    it ->
+                                            " (an error from doudou.defaults %s on)"
+                                                    .formatted(it.since()))
+                            .orElse("");
             System.getLogger(Caller.class.getName()).log(Level.WARNING, problem + note);
         }
         if (refuses) {
             throw new IllegalStateException(problem);
         }
+    }
+
+    /** Empty for a thread that may do the program's own work. */
+    private static Optional<StricterRule> ruleOfThread() {
+        if (Work.isOnCommonPool()) {
+            return Optional.of(StricterRule.TRANSACTIONS_ACROSS_THREADS);
+        }
+        return DetachedTasks.isCurrent()
+                ? Optional.of(StricterRule.CONTEXT_OF_THREADS)
+                : Optional.empty();
     }
 
     /** Hidden frames count, because the class of a method reference has only those. */

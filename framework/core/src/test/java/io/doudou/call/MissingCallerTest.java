@@ -3,6 +3,8 @@ package io.doudou.call;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.doudou.release.ReleaseNumber;
+
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +56,7 @@ class MissingCallerTest {
 
     @Test
     void earlierDefaultsOnlyWarn() throws Exception {
-        var missing = new MissingCaller(_ -> false);
+        var missing = new MissingCaller(_ -> ReleaseNumber.of("0.5.0").orElseThrow());
 
         CompletableFuture.runAsync(missing::report, COMMON_POOL).get(1, TimeUnit.MINUTES);
 

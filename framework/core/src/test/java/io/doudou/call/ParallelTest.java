@@ -95,6 +95,43 @@ class ParallelTest {
     }
 
     @Test
+    void anExecutorThatOneRequestHasLeftRejectsEvenTheFirstStageOfAnother() {
+        var ofUser = ADA.call(Parallel::executor);
+        var ofTenant = Tenant.of("acme").call(Parallel::executor);
+        var done = completedFuture(1);
+
+        assertThatThrownBy(
+                        () ->
+                                BOB.call(() -> done.thenApplyAsync(_ -> Caller.current(), ofUser))
+                                        .get())
+                .hasMessageContaining("create it where you add the stage");
+        assertThatThrownBy(
+                        () ->
+                                Tenant.of("bolt")
+                                        .call(
+                                                () ->
+                                                        done.thenApplyAsync(
+                                                                _ -> Tenant.current(), ofTenant))
+                                        .get())
+                .hasMessageContaining("create it where you add the stage");
+    }
+
+    @Test
+    void aStageKeepsItsCallerAfterATaskAndAStageOfAnother() throws Exception {
+        var loaded = new CompletableFuture<Integer>();
+        var rate =
+                BOB.call(
+                        () ->
+                                supplyAsync(loaded::join, Parallel.executor())
+                                        .thenApplyAsync(it -> it, Parallel.executor()));
+        var stage = ADA.call(() -> rate.thenApplyAsync(_ -> Caller.current(), Parallel.executor()));
+
+        loaded.complete(1);
+
+        assertThat(stage.get()).isEqualTo(ADA);
+    }
+
+    @Test
     void aStageKeepsItsTenantAfterTheFutureOfAnother() throws Exception {
         var rate = new CompletableFuture<Integer>();
         var stage =

@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import io.doudou.call.DetachedTasks;
 import io.doudou.work.ConfinedPart;
 import io.doudou.work.Handover;
 import io.doudou.work.Work;
@@ -77,6 +78,7 @@ final class CurrentSession {
             throws X {
         session.libraries().setOutsideSpring(!libraries.spring().wantsNone());
         threads.watch();
+        DetachedTasks.watch();
         var restore = libraries.includeSpring();
         try {
             return key.<T, X>call(new Bound(session), work);

@@ -298,6 +298,8 @@ public final class Database implements Resource {
      * whole transaction, which then throws even if the work has caught the exception.
      *
      * @throws DatabaseException when the transaction cannot begin or commit
+     * @throws IllegalStateException when the work returns a {@code Stream}, with the defaults 0.7.0
+     *     or later
      * @throws io.doudou.fault.Cancelled when the thread is interrupted before the last statement
      *     has ended
      */

@@ -1,5 +1,6 @@
 package io.doudou.data;
 
+import io.doudou.call.DetachedTasks;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
 import io.doudou.work.Cancellation;
@@ -25,6 +26,8 @@ final class Transactions {
     private final Libraries libraries;
     private final CurrentSession sessions;
     private final LostContext lostContext;
+    private final DetachedWrites detachedWrites;
+    private final LazyResults lazyResults;
     private final Random jitter = new Random();
 
     Transactions(Connections connections, Libraries libraries, Settings settings) {
@@ -32,6 +35,9 @@ final class Transactions {
         this.libraries = libraries;
         this.isStrict = StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(settings);
         this.lostContext = new LostContext(connections, isStrict);
+        boolean needsContext = StricterRule.CONTEXT_OF_THREADS.binds(settings);
+        this.detachedWrites = new DetachedWrites(connections, needsContext);
+        this.lazyResults = new LazyResults(connections, needsContext);
         this.sessions =
                 new CurrentSession(
                         libraries,
@@ -48,10 +54,11 @@ final class Transactions {
     /** Runs work in a new transaction, or nested in the current one. */
     <T extends @Nullable Object, X extends Throwable> T call(
             Transaction terms, CallableOp<T, X> work) throws X {
+        CallableOp<T, X> checked = () -> lazyResults.checked(work.call());
         var session = current();
         return session == null
-                ? new TransactionRun(this, terms, connections.ticker(), jitter).call(work)
-                : nested(session, terms, work);
+                ? new TransactionRun(this, terms, connections.ticker(), jitter).call(checked)
+                : nested(session, terms, checked);
     }
 
     private static <T extends @Nullable Object, X extends Throwable> T nested(
@@ -120,13 +127,21 @@ final class Transactions {
         if (sessions.isInTwin() && !connections.tenants().isUnchecked()) {
             return connections.connect(this::refuseWriteOfTwin);
         }
-        if (Work.isOnCommonPool()) {
-            return LostContext.isCurrent()
-                    ? connections.connect(lostContext)
-                    : connections.connect();
+        var guard = guardOfThread();
+        return guard == null ? connections.connect() : connections.connect(guard);
+    }
+
+    /** Null if this thread may write. A rule that refuses comes before one that only warns. */
+    private @Nullable StatementListener guardOfThread() {
+        if (LostContext.isCurrent()) {
+            return lostContext;
         }
-        var threads = sessions.threads();
-        return threads.isCurrent() ? connections.connect(threads) : connections.connect();
+        boolean isDetached = DetachedTasks.isCurrent();
+        boolean isStarted = !Work.isOnCommonPool() && sessions.threads().isCurrent();
+        if (isStarted && !(isDetached && detachedWrites.isStrict())) {
+            return sessions.threads();
+        }
+        return isDetached ? detachedWrites : null;
     }
 
     private StatementListener.Run refuseWriteOfTwin(StatementListener.Execution execution)

@@ -44,9 +44,14 @@ abstract class BodyScanner extends TreePathScanner<@Nullable Void, @Nullable Voi
 
     /** Reports the breach of a rule of 0.6.0. */
     final void report(boolean binds, String problem, Tree place) {
+        report(binds, "0.6.0", problem, place);
+    }
+
+    /** Reports the breach of a rule of this release. */
+    final void report(boolean binds, String since, String problem, Tree place) {
         trees.printMessage(
                 binds ? Diagnostic.Kind.ERROR : Diagnostic.Kind.WARNING,
-                binds ? problem : problem + " (an error from doudou.defaults 0.6.0 on)",
+                binds ? problem : problem + " (an error from doudou.defaults " + since + " on)",
                 place,
                 getCurrentPath().getCompilationUnit());
     }

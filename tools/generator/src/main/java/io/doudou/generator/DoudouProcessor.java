@@ -279,6 +279,8 @@ public final class DoudouProcessor extends AbstractProcessor {
             new EscapingWrites(
                             processingEnv, StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(defaults))
                     .watch();
+            new ForeignStages(processingEnv, StricterRule.CONTEXT_OF_THREADS.binds(defaults))
+                    .watch();
             new UnorderedReceivers(processingEnv, StricterRule.CONSISTENT_EVENTS.binds(defaults))
                     .watch();
         } catch (IllegalArgumentException | LinkageError otherCompiler) {

@@ -1,31 +1,17 @@
 package io.doudou.generator;
 
-import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.ExpressionTree;
-import com.sun.source.tree.LambdaExpressionTree;
-import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
-import com.sun.source.tree.NewClassTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
-import com.sun.source.util.TreePathScanner;
 
 import org.jspecify.annotations.Nullable;
 
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.Queue;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 import javax.annotation.processing.ProcessingEnvironment;
-import javax.lang.model.element.ExecutableElement;
-import javax.lang.model.element.TypeElement;
 
 /**
  * Reports a task that a transaction gives to another thread, and that writes. At run time, nothing
@@ -33,7 +19,7 @@ import javax.lang.model.element.TypeElement;
  * database.transaction}, and the methods of the class that it calls. It also reports a write on the
  * common pool, whose refusal at run time may end in a future that nothing reads.
  */
-final class EscapingWrites extends BodyScanner {
+final class EscapingWrites extends CallScanner {
 
     private static final String PROBLEM =
             "this task writes on another thread, so a rollback of its transaction would not undo"
@@ -52,8 +38,6 @@ final class EscapingWrites extends BodyScanner {
 
     private static final Pattern GIVES_CONTEXT =
             Pattern.compile("io\\.doudou\\.call\\.Call(er|Scope)\\.(run|call)");
-
-    private static final String DATABASE = "io.doudou.data.Database.";
 
     private static final Pattern STARTS_TASK =
             Pattern.compile(
@@ -134,96 +118,7 @@ final class EscapingWrites extends BodyScanner {
                 && names.stream().noneMatch(GIVES_CONTEXT.asMatchPredicate());
     }
 
-    private static List<TreePath> tasksOf(TreePath start) {
-        List<? extends ExpressionTree> arguments =
-                switch (start.getLeaf()) {
-                    case MethodInvocationTree call -> call.getArguments();
-                    case NewClassTree creation -> creation.getArguments();
-                    default -> List.of();
-                };
-        return arguments.stream()
-                .filter(
-                        it ->
-                                it instanceof LambdaExpressionTree
-                                        || it instanceof MemberReferenceTree)
-                .map(it -> new TreePath(start, it))
-                .toList();
-    }
-
     private boolean writes(TreePath call) {
-        return WRITES.matcher(nameOf(call)).matches()
-                || (trees.getElement(call) instanceof ExecutableElement method
-                        && method.getAnnotationMirrors().stream()
-                                .anyMatch(
-                                        it ->
-                                                it.getAnnotationType()
-                                                        .toString()
-                                                        .equals("io.doudou.service.Topic")));
-    }
-
-    /** The calls in some code, and in the methods of this class that it reaches. */
-    private List<TreePath> callsIn(TreePath code) {
-        var search = new Calls();
-        for (var next = code; next != null; next = search.pending.poll()) {
-            search.scan(next, null);
-        }
-        return search.found;
-    }
-
-    /** javac may not have analysed the methods of another class yet. */
-    private boolean isOfThisClass(ExecutableElement method) {
-        for (var path = getCurrentPath(); path != null; path = path.getParentPath()) {
-            if (path.getLeaf() instanceof ClassTree
-                    && Objects.equals(method.getEnclosingElement(), trees.getElement(path))) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    private String nameOf(TreePath call) {
-        return trees.getElement(call) instanceof ExecutableElement method
-                        && method.getEnclosingElement() instanceof TypeElement type
-                ? type.getQualifiedName() + "." + method.getSimpleName()
-                : "";
-    }
-
-    private final class Calls extends TreePathScanner<@Nullable Void, @Nullable Void> {
-
-        private final List<TreePath> found = new ArrayList<>();
-        private final Queue<TreePath> pending = new ArrayDeque<>();
-        private final Set<ExecutableElement> entered = new HashSet<>();
-
-        @Override
-        public @Nullable Void visitMethodInvocation(
-                MethodInvocationTree call, @Nullable Void unused) {
-            if (nameOf(getCurrentPath()).equals(DATABASE + "afterCommit")) {
-                return null;
-            }
-            add(getCurrentPath());
-            return super.visitMethodInvocation(call, null);
-        }
-
-        @Override
-        public @Nullable Void visitMemberReference(
-                MemberReferenceTree call, @Nullable Void unused) {
-            add(getCurrentPath());
-            return super.visitMemberReference(call, null);
-        }
-
-        @Override
-        public @Nullable Void visitNewClass(NewClassTree call, @Nullable Void unused) {
-            found.add(getCurrentPath());
-            return super.visitNewClass(call, null);
-        }
-
-        private void add(TreePath call) {
-            found.add(call);
-            if (trees.getElement(call) instanceof ExecutableElement method
-                    && isOfThisClass(method)
-                    && entered.add(method)) {
-                Optional.ofNullable(trees.getPath(method)).ifPresent(pending::add);
-            }
-        }
+        return WRITES.matcher(nameOf(call)).matches() || publishes(call);
     }
 }

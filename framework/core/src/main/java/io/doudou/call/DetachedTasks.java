@@ -1,0 +1,80 @@
+package io.doudou.call;
+
+import io.doudou.api.Internal;
+import io.doudou.work.ConfinedPart;
+import io.doudou.work.Work;
+
+import org.jspecify.annotations.Nullable;
+
+import java.lang.StackWalker.StackFrame;
+
+/**
+ * Recognizes a task that works for a request, an event or a job, but has not got its context.
+ *
+ * <p>Nothing shows who has given a task to a pool. But a pool creates its threads when it gets its
+ * first tasks, and a new thread learns what its creator does. So all tasks of a thread count if
+ * such work has created it, whether or not a transaction was open then. Threads that the program
+ * has created at startup, such as those of a consumer or a servlet container, do not count.
+ */
+@Internal
+public final class DetachedTasks {
+
+    /** Also inherited from such a thread, because a pool's dying thread creates its successor. */
+    private static final ThreadLocal<@Nullable Boolean> IS_CREATED_BY_WORK =
+            new InheritableThreadLocal<@Nullable Boolean>() {
+                @Override
+                protected Boolean childValue(@Nullable Boolean ofCreator) {
+                    return Boolean.TRUE.equals(ofCreator) || isWorking();
+                }
+            };
+
+    private static final StackWalker STACK =
+            StackWalker.getInstance(StackWalker.Option.SHOW_HIDDEN_FRAMES);
+
+    private DetachedTasks() {}
+
+    /** Lets the threads that the current one creates learn whether it has work then. */
+    public static void watch() {
+        var _ = IS_CREATED_BY_WORK.get();
+    }
+
+    /**
+     * Whether the current thread runs such a task. A caller or a tenant that was carried over by
+     * hand changes nothing, because a transaction cannot be carried; {@link Caller#PROGRAM} does.
+     */
+    public static boolean isCurrent() {
+        var scope = CallScope.current();
+        return scope.requestId().isEmpty()
+                && !scope.caller().equals(Caller.PROGRAM)
+                && (Work.isOnCommonPool() || Boolean.TRUE.equals(IS_CREATED_BY_WORK.get()))
+                && !isTaskOfDoudou();
+    }
+
+    /** An event may lack a request id, but has a deadline. A test may have only a caller. */
+    private static boolean isWorking() {
+        var scope = CallScope.current();
+        return !scope.requestId().isEmpty()
+                || scope.deadlineNanos().isPresent()
+                || scope.caller().isKnown()
+                || Work.current()
+                        .has(part -> part instanceof ConfinedPart it && it.isOpenTransaction());
+    }
+
+    /**
+     * Such as one of {@link Parallel}, or a health check. Hidden frames count, because the class of
+     * a method reference has only those.
+     */
+    private static boolean isTaskOfDoudou() {
+        return STACK.walk(
+                        frames ->
+                                frames.map(StackFrame::getClassName)
+                                        .filter(name -> !isOfJdk(name))
+                                        .reduce((_, outer) -> outer))
+                .orElseThrow()
+                .startsWith("io.doudou.");
+    }
+
+    private static boolean isOfJdk(String name) {
+        return name.startsWith("java.") || name.startsWith("jdk.") || name.startsWith("sun.");
+    }
+}

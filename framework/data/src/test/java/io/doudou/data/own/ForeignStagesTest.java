@@ -1,0 +1,97 @@
+package io.doudou.data.own;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.List;
+import java.util.Map;
+
+/** The compiler names a callback that could run for the user who completes a shared future. */
+class ForeignStagesTest {
+
+    private static final String DESK =
+            """
+            import static java.util.concurrent.CompletableFuture.*;
+            import io.doudou.call.*;
+            import io.doudou.data.*;
+            import java.util.concurrent.*;
+
+            abstract class Desk {
+                final ExecutorService kept = Parallel.executor();
+                CompletableFuture<Long> cached;
+                abstract Dao<?, Long> rooms();
+                abstract CompletionStage<Long> rate();
+
+                void book(Prices prices, CompletableFuture<Long> given) {
+                    var own = supplyAsync(() -> 1L, Parallel.executor());
+            %s
+                }
+
+                Object read(long id) { return rooms().get(id); }
+            }
+            """;
+
+    private static final String PRICES = "@Service public interface Prices { long of(long room); }";
+
+    @Test
+    void aCallbackOnAFutureFromElsewhereIsAnError() {
+        var problems =
+                compile(
+                        "0.7.0",
+                        "cached.thenApply(this::read);",
+                        "rate().thenApply(it -> it + 1).thenAccept(prices::of);",
+                        "var local = cached; local.whenComplete((_, _) -> Caller.current());",
+                        "own.thenCombine(given, (_, _) -> Tenant.current());",
+                        "own.thenCompose(_ -> cached).handle((it, _) -> read(it));",
+                        "allOf(own, cached).thenRun(() -> read(1));");
+
+        assertThat(problems).hasSize(6).allMatch(it -> it.matches("ERROR .* another user: .*"));
+        assertThat(problems.getFirst()).contains("thenApplyAsync(..., Parallel.executor())");
+    }
+
+    @Test
+    void anExecutorInAFieldIsAnError() {
+        assertThat(compile("0.7.0", "own.thenApplyAsync(this::read, kept);"))
+                .singleElement()
+                .asString()
+                .matches("ERROR .* an executor in a field .*");
+    }
+
+    @Test
+    void ownFuturesCallbacksWithoutAContextAndThoseWithParallelAreRight() {
+        assertThat(
+                        compile(
+                                "0.7.0",
+                                "own.thenApply(it -> it + 1).thenApply(this::read);",
+                                "own.thenCombine(supplyAsync(() -> 2L, kept), (a, b) -> read(a +"
+                                        + " b));",
+                                "own.thenCompose(it -> completedFuture(it)).thenApply(this::read);",
+                                "CompletableFuture.allOf(own, own).thenRun(() -> read(1));",
+                                "cached.thenApply(it -> it * 2).thenApplyAsync(it -> it, kept);",
+                                "cached.thenApplyAsync(prices::of,"
+                                        + " Parallel.on(kept)).thenApply(this::read);",
+                                "var scope = CallScope.current(); cached.thenApply(it ->"
+                                        + " scope.call(() -> read(it)));",
+                                "read(cached.join());"))
+                .isEmpty();
+    }
+
+    @Test
+    void theDefaultsOfTheLastReleaseWarn() {
+        assertThat(compile("0.6.0", "cached.thenApply(this::read);"))
+                .singleElement()
+                .asString()
+                .matches("WARNING .*doudou.defaults 0.7.0 on\\)");
+    }
+
+    private static List<String> compile(String defaults, String... lines) {
+        var files =
+                Map.of(
+                        "desk.Desk",
+                        DESK.formatted(String.join("\n", lines)),
+                        "desk.Prices",
+                        PRICES);
+        return Sources.compile(false, files, "-Adoudou.defaults=" + defaults).problems();
+    }
+}

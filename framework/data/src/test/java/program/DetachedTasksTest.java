@@ -1,0 +1,209 @@
+package program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.util.concurrent.CompletableFuture.runAsync;
+
+import io.doudou.call.CallScope;
+import io.doudou.call.Caller;
+import io.doudou.call.Parallel;
+import io.doudou.call.Tenant;
+import io.doudou.call.Uninterruptible;
+import io.doudou.data.Bounded;
+import io.doudou.data.Database;
+import io.doudou.data.Databases;
+import io.doudou.data.Dialect;
+import io.doudou.data.schema.Tables;
+import io.doudou.data.transaction.Posting;
+import io.doudou.data.transaction.PostingDao;
+import io.doudou.testkit.LogLines;
+import io.doudou.time.Ticker;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+
+/** Work that would escape a transaction. Outside Doudou's packages, whose own tasks may write. */
+class DetachedTasksTest {
+
+    private static final String REFUSAL = "has not got the context of the code that started it";
+    private static final Caller ADA = Caller.named("ada");
+    private static final CallScope REQUEST = CallScope.named("r1").with(Caller.UNKNOWN);
+
+    @AutoClose private Database database;
+    @AutoClose private final ExecutorService pool = Executors.newFixedThreadPool(1);
+    private final AtomicLong ids = new AtomicLong();
+    private PostingDao postings;
+
+    /** A task that javac cannot follow, as that of another class. */
+    private final Runnable write = () -> postings.insert(new Posting(ids.incrementAndGet(), 0));
+
+    private void open(String defaults) {
+        database = Databases.withDefaults(defaults, Databases.create(Dialect.H2));
+        Tables.update(database, Posting.class);
+        postings = PostingDao.of(database);
+    }
+
+    private static void run(Runnable task, Executor threads) {
+        Bounded.joined(runAsync(task, threads));
+    }
+
+    private static void within(CallScope scope, Runnable work) {
+        scope.call(
+                () -> {
+                    work.run();
+                    return true;
+                });
+    }
+
+    private void assertRefused(Runnable work) {
+        assertThatThrownBy(work::run).hasStackTraceContaining(REFUSAL);
+        assertThat(postings.countAll()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"request", "event", "test"})
+    void aPoolThatGotItsThreadBeforeTheTransactionMayReadButNotWrite(String kind) {
+        open("0.7.0");
+        var scope =
+                switch (kind) {
+                    case "request" -> REQUEST;
+                    case "event" ->
+                            CallScope.NONE
+                                    .with(Caller.PROGRAM)
+                                    .within(Duration.ofMinutes(1), Ticker.system());
+                    default -> CallScope.NONE.with(ADA);
+                };
+        within(scope, () -> run(postings::countAll, pool));
+
+        try (var log = new LogLines(Database.class)) {
+            assertRefused(() -> within(scope, () -> database.transaction(() -> run(write, pool))));
+            assertThat(log.with("SEVERE refused: this write runs in a task")).hasSize(1);
+        }
+    }
+
+    @Test
+    void aTransactionWithoutARequestMarksItsPoolToo() {
+        open("0.7.0");
+
+        assertRefused(() -> database.transaction(() -> run(write, pool)));
+    }
+
+    @Test
+    void theSuccessorOfAThreadThatHasDiedMayNotWriteEither() {
+        open("0.7.0");
+        var died = new CompletableFuture<Thread>();
+        Runnable dying =
+                () -> {
+                    Thread.currentThread()
+                            .setUncaughtExceptionHandler((thread, _) -> died.complete(thread));
+                    write.run();
+                };
+        within(REQUEST, () -> pool.execute(dying));
+        Bounded.joined(died);
+
+        assertRefused(() -> run(write, pool));
+    }
+
+    @Test
+    void neitherACarriedCallerNorATenantNorATransactionOfItsOwnLetsATaskWrite() {
+        open("0.7.0");
+        Runnable asAda = () -> ADA.run(write);
+
+        assertRefused(() -> run(asAda, ForkJoinPool.commonPool()));
+        assertRefused(() -> within(REQUEST, () -> run(asAda, pool)));
+        assertRefused(() -> run(() -> Tenant.of("acme").run(write), pool));
+        assertRefused(() -> run(() -> database.transaction(write::run), pool));
+        assertRefused(() -> run(database.jooq().query("delete from posting")::execute, pool));
+    }
+
+    @Test
+    void tasksWithAContextAndThoseOfTheProgramWriteOnSuchThreads() {
+        open("0.7.0");
+
+        try (var log = new LogLines(Database.class)) {
+            within(REQUEST, () -> run(write, Parallel.on(pool)));
+            ADA.run(() -> run(write, Parallel.on(pool)));
+            ADA.run(() -> run(write, Parallel.on(ForkJoinPool.commonPool())));
+            ADA.run(
+                    () ->
+                            Uninterruptible.call(
+                                    () -> {
+                                        write.run();
+                                        return true;
+                                    }));
+            run(() -> within(REQUEST, write), pool);
+            run(() -> Caller.PROGRAM.run(write), pool);
+            run(() -> database.transaction(() -> Caller.PROGRAM.run(write)), pool);
+
+            assertThat(log.with(REFUSAL)).isEmpty();
+        }
+        assertThat(postings.countAll()).isEqualTo(7);
+    }
+
+    @Test
+    void threadsOfStartupWriteWithoutAWord() {
+        open("0.7.0");
+        database.transaction(write::run);
+
+        try (var log = new LogLines(Database.class)) {
+            run(write, pool);
+            run(() -> ADA.run(write), pool);
+            Caller.PROGRAM.run(() -> run(write, Thread::startVirtualThread));
+
+            assertThat(log.with(REFUSAL)).isEmpty();
+        }
+        assertThat(postings.countAll()).isEqualTo(4);
+    }
+
+    @Test
+    void aTaskOnARequestsThreadDoesNotPassForAnAnonymousCaller() {
+        assertThatThrownBy(() -> within(REQUEST, () -> run(Caller::current, pool)))
+                .hasStackTraceContaining("on a thread that has no caller");
+    }
+
+    @Test
+    void aTransactionThatReturnsAStreamIsRolledBack() {
+        open("0.7.0");
+
+        assertThatThrownBy(
+                        () ->
+                                database.transaction(
+                                        () -> {
+                                            write.run();
+                                            return Stream.of(new Posting(9, 0))
+                                                    .map(postings::insert);
+                                        }))
+                .hasMessageContaining("toList()");
+        assertThat(postings.countAll()).isZero();
+    }
+
+    @Test
+    void theDefaultsOfTheLastReleaseOnlyWarn() {
+        open("0.6.0");
+
+        try (var log = new LogLines(Database.class)) {
+            within(REQUEST, () -> run(write, pool));
+            run(() -> ADA.run(write), ForkJoinPool.commonPool());
+            assertThat(database.transaction(() -> postings.selectAll().stream())).hasSize(2);
+
+            assertThat(log.with(REFUSAL))
+                    .singleElement()
+                    .asString()
+                    .startsWith("WARNING")
+                    .contains("0.7.0");
+            assertThat(log.with("returns a Stream")).singleElement().asString().contains("0.7.0");
+        }
+    }
+}
