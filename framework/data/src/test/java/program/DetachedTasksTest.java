@@ -31,6 +31,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 
@@ -168,6 +169,52 @@ class DetachedTasksTest {
     }
 
     @Test
+    void aPeriodicTaskWritesOnAnyThreadOfItsScheduler() {
+        open("0.7.0");
+        var written = new CompletableFuture<Boolean>();
+
+        try (var scheduler = Executors.newSingleThreadScheduledExecutor()) {
+            assertRefused(() -> within(REQUEST, () -> run(write, scheduler)));
+            var _ =
+                    scheduler.scheduleWithFixedDelay(
+                            () -> {
+                                write.run();
+                                written.complete(true);
+                            },
+                            0,
+                            1,
+                            TimeUnit.DAYS);
+            Bounded.joined(written);
+        }
+        assertThat(postings.countAll()).isOne();
+    }
+
+    @Test
+    void anExecutorOfStartupGivesNoContextToATaskThatHasLostItsOwn() {
+        open("0.7.0");
+        var kept = Parallel.executor();
+        var delayed = CompletableFuture.delayedExecutor(1, TimeUnit.MILLISECONDS, kept);
+
+        assertRefused(() -> within(REQUEST, () -> run(write, delayed)));
+        assertRefused(() -> within(REQUEST, () -> run(() -> run(write, kept), pool)));
+
+        run(write, kept);
+        assertThat(postings.countAll()).isOne();
+    }
+
+    @Test
+    void aMissingTenantIsLoggedOnlyIfItsExceptionMayBeLost() {
+        try (var log = new LogLines(Tenant.class)) {
+            assertThatThrownBy(Tenant::current).hasMessageContaining("has no tenant");
+            assertThat(log.with("has no tenant")).isEmpty();
+
+            assertThatThrownBy(() -> within(REQUEST, () -> run(Tenant::current, pool)))
+                    .hasStackTraceContaining("has no tenant");
+            assertThat(log.with("SEVERE refused: this work has no tenant")).hasSize(1);
+        }
+    }
+
+    @Test
     void aTaskOnARequestsThreadDoesNotPassForAnAnonymousCaller() {
         assertThatThrownBy(() -> within(REQUEST, () -> run(Caller::current, pool)))
                 .hasStackTraceContaining("on a thread that has no caller");
@@ -186,6 +233,14 @@ class DetachedTasksTest {
                                                     .map(postings::insert);
                                         }))
                 .hasMessageContaining("toList()");
+        assertThatThrownBy(
+                        () ->
+                                database.transaction(
+                                        () ->
+                                                Stream.of(new Posting(9, 0))
+                                                        .map(postings::insert)
+                                                        .iterator()))
+                .hasMessageContaining("Iterator");
         assertThat(postings.countAll()).isZero();
     }
 

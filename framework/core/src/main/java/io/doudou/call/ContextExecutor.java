@@ -24,8 +24,10 @@ final class ContextExecutor implements Executor {
                     + " runs: create it where you add the stage, as in thenApplyAsync(f,"
                     + " Parallel.executor()) or thenApplyAsync(f, Parallel.on(pool))";
 
+    private static final int FRAMES_MAX = 10;
+
     private final Executor threads;
-    private final Work ofCreator = Work.handOverCurrent(Handover.TASK);
+    private final Work ofCreator = ofCreator();
     private volatile boolean isShared;
     private volatile boolean hasHadStage;
 
@@ -33,12 +35,28 @@ final class ContextExecutor implements Executor {
         this.threads = threads;
     }
 
+    /** A static field belongs to no request, although the first one initializes its class. */
+    private static Work ofCreator() {
+        var work = Work.handOverCurrent(Handover.TASK);
+        return work.isEmpty() || isInitializingClass() ? Work.NONE : work;
+    }
+
+    private static boolean isInitializingClass() {
+        return StackWalker.getInstance()
+                .walk(
+                        frames ->
+                                frames.limit(FRAMES_MAX)
+                                        .anyMatch(
+                                                frame -> frame.getMethodName().equals("<clinit>")));
+    }
+
     @Override
     public void execute(Runnable task) {
         if (task instanceof Task) {
             threads.execute(task);
         } else {
-            threads.execute(new Task(task, isLaterStage(task) ? ofStage() : ofSubmitter()));
+            var work = isLaterStage(task) ? ofStage() : ofSubmitter();
+            threads.execute(new Task(work.isEmpty() ? DetachedTasks.passOn(task) : task, work));
         }
     }
 

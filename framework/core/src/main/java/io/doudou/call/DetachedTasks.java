@@ -7,6 +7,8 @@ import io.doudou.work.Work;
 import org.jspecify.annotations.Nullable;
 
 import java.lang.StackWalker.StackFrame;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 
 /**
  * Recognizes a task that works for a request, an event or a job, but has not got its context.
@@ -28,6 +30,11 @@ public final class DetachedTasks {
                 }
             };
 
+    /** Not a part of the work, which must stay empty so that a scope can bring its own. */
+    private static final ScopedValue<Boolean> IS_PASSED_ON = ScopedValue.newInstance();
+
+    private static final String TIMER_OF_FUTURES = "java.util.concurrent.DelayScheduler";
+
     private static final StackWalker STACK =
             StackWalker.getInstance(StackWalker.Option.SHOW_HIDDEN_FRAMES);
 
@@ -46,8 +53,20 @@ public final class DetachedTasks {
         var scope = CallScope.current();
         return scope.requestId().isEmpty()
                 && !scope.caller().equals(Caller.PROGRAM)
-                && (Work.isOnCommonPool() || Boolean.TRUE.equals(IS_CREATED_BY_WORK.get()))
-                && !isTaskOfDoudou();
+                && (IS_PASSED_ON.isBound() || (isOnThreadOfOthers() && !isOwnTask()));
+    }
+
+    /** Returns a task that is detached if the current thread, which submits it, may be. */
+    static Runnable passOn(Runnable task) {
+        return IS_PASSED_ON.isBound() || isOnThreadOfOthers()
+                ? () -> ScopedValue.where(IS_PASSED_ON, true).run(task)
+                : task;
+    }
+
+    private static boolean isOnThreadOfOthers() {
+        return Work.isOnCommonPool()
+                || Thread.currentThread().getClass().getName().equals(TIMER_OF_FUTURES)
+                || Boolean.TRUE.equals(IS_CREATED_BY_WORK.get());
     }
 
     /** An event may lack a request id, but has a deadline. A test may have only a caller. */
@@ -61,17 +80,23 @@ public final class DetachedTasks {
     }
 
     /**
-     * Such as one of {@link Parallel}, or a health check. Hidden frames count, because the class of
-     * a method reference has only those.
+     * One of Doudou, such as a health check, or a periodic one, for which no transaction waits.
+     * Hidden frames count, because the class of a method reference has only those.
      */
-    private static boolean isTaskOfDoudou() {
-        return STACK.walk(
-                        frames ->
-                                frames.map(StackFrame::getClassName)
-                                        .filter(name -> !isOfJdk(name))
-                                        .reduce((_, outer) -> outer))
-                .orElseThrow()
-                .startsWith("io.doudou.");
+    private static boolean isOwnTask() {
+        var frames = STACK.walk(Stream::toList).reversed();
+        var outermost =
+                frames.stream()
+                        .map(StackFrame::getClassName)
+                        .filter(name -> !isOfJdk(name))
+                        .findFirst();
+        return outermost.orElseThrow().startsWith("io.doudou.")
+                || frames.stream().anyMatch(DetachedTasks::isPeriodic);
+    }
+
+    private static boolean isPeriodic(StackFrame frame) {
+        return frame.getClassName().equals(FutureTask.class.getName())
+                && frame.getMethodName().equals("runAndReset");
     }
 
     private static boolean isOfJdk(String name) {

@@ -3,6 +3,7 @@ package io.doudou.call;
 import io.doudou.api.Api;
 import io.doudou.fault.Fault;
 
+import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -74,14 +75,21 @@ public final class Tenant {
                     "tenant.missing",
                     "This operation requires a login that belongs to a tenant.");
         }
-        throw new IllegalStateException(
-                "this work has no tenant: run it with Tenant.of(id).run(...), or across all with"
-                        + " Tenant.ALL.run(...); for events and tasks from before tenants, set"
-                        + " GDD_EVENTS_TENANT"
-                        + (scope.hasCaller()
-                                ? ""
-                                : "; a thread that works for a handler gets its tenant from"
-                                        + " Parallel.executor()"));
+        var missing =
+                new IllegalStateException(
+                        "this work has no tenant: run it with Tenant.of(id).run(...), or across all"
+                            + " with Tenant.ALL.run(...); for events and tasks from before tenants,"
+                            + " set GDD_EVENTS_TENANT"
+                                + (scope.hasCaller()
+                                        ? ""
+                                        : "; a thread that works for a handler gets its tenant from"
+                                                + " Parallel.executor()"));
+        if (DetachedTasks.isCurrent()) {
+            // The exception may go into a future that the program never reads.
+            System.getLogger(Tenant.class.getName())
+                    .log(Level.ERROR, "refused: " + missing.getMessage(), missing);
+        }
+        throw missing;
     }
 
     /** The tenant of the current work; empty if it has none. */

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
@@ -114,6 +115,22 @@ class ParallelTest {
                                                                 _ -> Tenant.current(), ofTenant))
                                         .get())
                 .hasMessageContaining("create it where you add the stage");
+    }
+
+    private static final class Statics {
+        static final Executor KEPT = Parallel.executor();
+    }
+
+    @Test
+    void aStaticExecutorKeepsNothingOfTheRequestThatHasLoadedItsClass() throws Exception {
+        var kept = ADA.call(() -> Statics.KEPT);
+        var response = new CompletableFuture<Integer>();
+        var stage =
+                BOB.call(() -> response.thenApplyAsync(_ -> CallScope.current().caller(), kept));
+
+        response.complete(1);
+
+        assertThat(stage.get()).isEqualTo(Caller.UNKNOWN);
     }
 
     @Test

@@ -51,11 +51,6 @@ abstract class CallScanner extends BodyScanner {
                 .toList();
     }
 
-    final boolean publishes(TreePath call) {
-        return trees.getElement(call) instanceof ExecutableElement method
-                && has(method, "io.doudou.service.Topic");
-    }
-
     static boolean has(Element element, String annotation) {
         return element.getAnnotationMirrors().stream()
                 .anyMatch(it -> it.getAnnotationType().toString().equals(annotation));

@@ -1,5 +1,6 @@
 package io.doudou.generator;
 
+import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
@@ -12,10 +13,11 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import javax.annotation.processing.ProcessingEnvironment;
+import javax.lang.model.element.ExecutableElement;
 
 /**
  * Reports a task that a transaction gives to another thread, and that writes. At run time, nothing
- * shows a thread of the program's own. This sees what one class says: the lambda of {@code
+ * shows a thread that was created at startup. This sees what one class says: the lambda of {@code
  * database.transaction}, and the methods of the class that it calls. It also reports a write on the
  * common pool, whose refusal at run time may end in a future that nothing reads.
  */
@@ -62,6 +64,7 @@ final class EscapingWrites extends CallScanner {
             for (var each : callsIn(getCurrentPath())) {
                 if ((STARTS_TASK.matcher(nameOf(each)).matches() || isInParallelStream(each))
                         && tasksOf(each).stream()
+                                .filter(it -> !isOfProgram(it))
                                 .flatMap(it -> callsIn(it).stream())
                                 .anyMatch(this::writes)) {
                     reportOnce(PROBLEM, each.getLeaf());
@@ -71,6 +74,13 @@ final class EscapingWrites extends CallScanner {
             reportOnce(ON_COMMON_POOL, call);
         }
         return super.visitMethodInvocation(call, null);
+    }
+
+    /** Such a task says that it does not belong to the transaction. */
+    private static boolean isOfProgram(TreePath task) {
+        return task.getLeaf() instanceof LambdaExpressionTree lambda
+                && lambda.getBody() instanceof MethodInvocationTree call
+                && call.getMethodSelect().toString().matches("(.*\\.)?PROGRAM\\.(run|call)");
     }
 
     private void reportOnce(String problem, Tree start) {
@@ -119,6 +129,8 @@ final class EscapingWrites extends CallScanner {
     }
 
     private boolean writes(TreePath call) {
-        return WRITES.matcher(nameOf(call)).matches() || publishes(call);
+        return WRITES.matcher(nameOf(call)).matches()
+                || (trees.getElement(call) instanceof ExecutableElement method
+                        && has(method, "io.doudou.service.Topic"));
     }
 }

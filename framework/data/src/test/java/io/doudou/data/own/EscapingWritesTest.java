@@ -99,6 +99,9 @@ class EscapingWritesTest {
                                 "0.6.0",
                                 inTransaction("free(); pool.submit(() -> rooms().get(1L));"),
                                 inTransaction("database.afterCommit(() -> later(pool));"),
+                                inTransaction(
+                                        "pool.execute(() ->"
+                                            + " io.doudou.call.Caller.PROGRAM.run(this::free));"),
                                 "pool.execute(() -> database.transaction(() -> { free(); }));"))
                 .isEmpty();
     }

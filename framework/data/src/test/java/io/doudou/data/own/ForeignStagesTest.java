@@ -22,8 +22,23 @@ class ForeignStagesTest {
                 CompletableFuture<Long> cached;
                 abstract Dao<?, Long> rooms();
                 abstract CompletionStage<Long> rate();
+                Audit audit;
+                Store store;
+                Parser parser;
 
-                void book(Prices prices, CompletableFuture<Long> given) {
+                static class Ledger { Database database; }
+                static class Audit { Ledger ledger; Object note(long id) { return id; } }
+                static class Parser { Parser next; String form; Object parse(long id) { return id; } }
+                interface Store { Object load(long id); }
+
+                CompletableFuture<Long> load(long id) {
+                    var loaded = supplyAsync(() -> { return id; }, kept);
+                    return loaded;
+                }
+
+                CompletableFuture<Long> again(long id) { return again(id); }
+
+                void book(Database database, Prices prices, CompletableFuture<Long> given) {
                     var own = supplyAsync(() -> 1L, Parallel.executor());
             %s
                 }
@@ -44,18 +59,29 @@ class ForeignStagesTest {
                         "var local = cached; local.whenComplete((_, _) -> Caller.current());",
                         "own.thenCombine(given, (_, _) -> Tenant.current());",
                         "own.thenCompose(_ -> cached).handle((it, _) -> read(it));",
-                        "allOf(own, cached).thenRun(() -> read(1));");
+                        "allOf(own, cached).thenRun(() -> read(1));",
+                        "cached.thenApply(audit::note);",
+                        "cached.thenApply(store::load);",
+                        "cached.thenCompose(it -> supplyAsync(() -> it, Parallel.executor()));",
+                        "own.orTimeout(1, TimeUnit.DAYS).thenApply(this::read);",
+                        "again(1).thenApply(this::read);",
+                        "database.transaction(() -> own.thenApply(this::read).join());");
 
-        assertThat(problems).hasSize(6).allMatch(it -> it.matches("ERROR .* another user: .*"));
+        assertThat(problems).hasSize(12).allMatch(it -> it.matches("ERROR .* another user: .*"));
         assertThat(problems.getFirst()).contains("thenApplyAsync(..., Parallel.executor())");
     }
 
     @Test
-    void anExecutorInAFieldIsAnError() {
-        assertThat(compile("0.7.0", "own.thenApplyAsync(this::read, kept);"))
-                .singleElement()
-                .asString()
-                .matches("ERROR .* an executor in a field .*");
+    void anExecutorFromAnotherPlaceIsAnError() {
+        assertThat(
+                        compile(
+                                "0.7.0",
+                                "own.thenApplyAsync(this::read, kept);",
+                                "var alias = kept; cached.thenApplyAsync(audit::note, alias);",
+                                "var outer = Parallel.executor(); Tenant.ALL.run(() ->"
+                                        + " cached.thenApplyAsync(this::read, outer));"))
+                .hasSize(3)
+                .allMatch(it -> it.matches("ERROR .* an executor from another place .*"));
     }
 
     @Test
@@ -73,6 +99,12 @@ class ForeignStagesTest {
                                         + " Parallel.on(kept)).thenApply(this::read);",
                                 "var scope = CallScope.current(); cached.thenApply(it ->"
                                         + " scope.call(() -> read(it)));",
+                                "cached.thenApply(parser::parse);",
+                                "load(1).thenCompose(this::load).thenApply(audit::note);",
+                                "try (var near = Parallel.executor()) {"
+                                        + " cached.thenApplyAsync(audit::note, near); }",
+                                "cached.thenApplyAsync(audit::note, delayedExecutor(1,"
+                                        + " TimeUnit.DAYS, Parallel.executor()));",
                                 "read(cached.join());"))
                 .isEmpty();
     }

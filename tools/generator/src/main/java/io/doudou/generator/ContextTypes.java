@@ -1,0 +1,71 @@
+package io.doudou.generator;
+
+import com.sun.source.util.Trees;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.type.DeclaredType;
+import javax.lang.model.type.TypeMirror;
+import javax.lang.model.util.ElementFilter;
+
+/**
+ * Tells the types that reach a database, a service or a topic from those that only compute, such as
+ * a parser. It judges by fields, because javac shows no bodies of other classes.
+ */
+record ContextTypes(Trees trees) {
+
+    private static final Set<String> OF_DATA =
+            Set.of(
+                    "io.doudou.data.Dao",
+                    "io.doudou.data.Database",
+                    "org.jooq.DSLContext",
+                    "javax.sql.DataSource");
+
+    /** Keeps the search out of the depths of libraries. */
+    private static final int DEPTH_MAX = 5;
+
+    boolean needsContext(TypeElement type) {
+        var seen = new HashSet<TypeElement>();
+        var level = Set.of(type);
+        for (int depth = 0; depth < DEPTH_MAX; depth++) {
+            var next = new HashSet<TypeElement>();
+            for (var each : level) {
+                if (isKnown(each)) {
+                    return true;
+                }
+                if (seen.add(each) && !each.getQualifiedName().toString().startsWith("java.")) {
+                    addParts(each, next);
+                }
+            }
+            level = next;
+        }
+        return false;
+    }
+
+    /** An open interface of the program may stand for any class, as that of a repository does. */
+    private boolean isKnown(TypeElement type) {
+        return OF_DATA.contains(type.getQualifiedName().toString())
+                || CallScanner.has(type, "io.doudou.service.Service")
+                || type.getEnclosedElements().stream()
+                        .anyMatch(it -> CallScanner.has(it, "io.doudou.service.Topic"))
+                || (type.getKind() == ElementKind.INTERFACE
+                        && type.getPermittedSubclasses().isEmpty()
+                        && trees.getPath(type) != null);
+    }
+
+    private static void addParts(TypeElement type, Set<TypeElement> parts) {
+        var held = new ArrayList<TypeMirror>(List.of(type.getSuperclass()));
+        ElementFilter.fieldsIn(type.getEnclosedElements()).forEach(it -> held.add(it.asType()));
+        for (var each : held) {
+            if (each instanceof DeclaredType declared
+                    && declared.asElement() instanceof TypeElement part) {
+                parts.add(part);
+            }
+        }
+    }
+}
