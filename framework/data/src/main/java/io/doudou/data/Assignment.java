@@ -42,8 +42,7 @@ record Assignment(Field<?> target, @Nullable Field<?> value) {
         return all;
     }
 
-    private static List<Assignment> paired(
-            List<? extends Field<?>> targets, List<Field<?>> values) {
+    static List<Assignment> paired(List<? extends Field<?>> targets, List<Field<?>> values) {
         return IntStream.range(0, targets.size())
                 .mapToObj(
                         i ->
@@ -53,7 +52,7 @@ record Assignment(Field<?> target, @Nullable Field<?> value) {
     }
 
     @SuppressWarnings("deprecation") // Only getSelect() expands an asterisk.
-    private static List<Field<?>> fields(@Nullable Object part) {
+    static List<Field<?>> fields(@Nullable Object part) {
         return switch (part) {
             case Field<?> field -> List.of(field);
             case org.jooq.Row row -> List.of(row.fields());

@@ -11,10 +11,13 @@ import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.time.DateTimeException;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The metadata of one table column, as a DAO needs it. Created by generated code; immutable.
@@ -29,6 +32,9 @@ import java.util.function.Predicate;
 @Internal
 public final class Column<T> {
 
+    /** The standard message of each constraint whose meaning only Java code knows. */
+    static final String OWN_RULE = "is not valid";
+
     private static final int SHOWN_CHARS_MAX = 40;
     private static final int SQLITE_DIGITS = 15;
 
@@ -38,6 +44,7 @@ public final class Column<T> {
     private final Size size;
     private final boolean isNullable;
     private final @Nullable Consumer<T> constraints;
+    private final List<String> rules;
     private final String sequence;
 
     private Column(
@@ -46,7 +53,9 @@ public final class Column<T> {
             Set<Trait> traits,
             Size size,
             @Nullable Consumer<T> constraints,
+            List<String> rules,
             String sequence) {
+        this.rules = rules;
         this.sequence = sequence;
         this.constraints = constraints;
         this.name = name;
@@ -58,7 +67,7 @@ public final class Column<T> {
 
     /** A column that is never null, is set by inserts and updates, and takes values of any size. */
     public static <T> Column<T> of(String name, ColumnType<T> type) {
-        return new Column<>(name, type, Set.of(), Size.ANY, null, "");
+        return new Column<>(name, type, Set.of(), Size.ANY, null, List.of(), "");
     }
 
     /** Returns a copy that is the primary key, or a part of it. */
@@ -73,7 +82,7 @@ public final class Column<T> {
 
     /** Returns a copy whose generated values come from this sequence, on databases that use one. */
     public Column<T> sequence(String sequenceName) {
-        return new Column<>(name, type, traits, size, constraints, sequenceName);
+        return new Column<>(name, type, traits, size, constraints, rules, sequenceName);
     }
 
     /** Returns a copy that gets a random UUID if a new row has none. */
@@ -138,25 +147,28 @@ public final class Column<T> {
 
     /** Returns a copy with a maximum length: characters for text, bytes for {@code byte[]}. */
     public Column<T> length(int max) {
-        return new Column<>(name, type, traits, new Size(max, 0, 0), constraints, sequence);
+        return new Column<>(name, type, traits, new Size(max, 0, 0), constraints, rules, sequence);
     }
 
     /** Returns a copy with a precision and scale: {@code digits(12, 2)} holds 9999999999.99. */
     public Column<T> digits(int precision, int scale) {
         return new Column<>(
-                name, type, traits, new Size(0, precision, scale), constraints, sequence);
+                name, type, traits, new Size(0, precision, scale), constraints, rules, sequence);
     }
 
     /**
      * Returns a copy that refuses to write values which break a constraint.
      *
-     * @param rule worded to follow the column name: {@code must be more than 0}
+     * @param rule worded to follow the column name: {@code must be more than 0}. A message of the
+     *     program's own is followed by the standard ones, each after U+0000.
      */
     public Column<T> must(Predicate<T> holds, String rule) {
+        var texts = List.of(rule.split("\0", -1));
         return checking(
+                texts.size() == 1 ? texts : texts.subList(1, texts.size()),
                 value -> {
                     if (!holds.test(value)) {
-                        throw new ValueRefused(name, rule);
+                        throw new ValueRefused(name, texts.getFirst());
                     }
                 });
     }
@@ -166,23 +178,24 @@ public final class Column<T> {
         if (!(type instanceof JsonType<T> json)) {
             throw new IllegalStateException(name + " holds no JSON");
         }
-        return checking(value -> json.validate(name, value));
+        return checking(List.of(OWN_RULE), value -> json.validate(name, value));
     }
 
-    private Column<T> checking(Consumer<T> check) {
+    private Column<T> checking(List<String> added, Consumer<T> check) {
         return new Column<>(
                 name,
                 type,
                 traits,
                 size,
                 constraints == null ? check : constraints.andThen(check),
+                Stream.concat(rules.stream(), added.stream()).toList(),
                 sequence);
     }
 
     private Column<T> with(Trait trait) {
         var more = EnumSet.of(trait);
         more.addAll(traits);
-        return new Column<>(name, type, more, size, constraints, sequence);
+        return new Column<>(name, type, more, size, constraints, rules, sequence);
     }
 
     public String name() {
@@ -263,6 +276,16 @@ public final class Column<T> {
     /** Whether even a whole number needs {@link #check}. */
     boolean hasConstraints() {
         return constraints != null;
+    }
+
+    /** The standard messages of its constraints. */
+    List<String> rules() {
+        return rules;
+    }
+
+    /** The digits after the point that the database rounds a decimal to, if it does. */
+    OptionalInt scale() {
+        return size.precision() > 0 ? OptionalInt.of(size.scale()) : OptionalInt.empty();
     }
 
     /** Called for every stored value; a {@code switch} over types would be slower. */

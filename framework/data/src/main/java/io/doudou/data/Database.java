@@ -218,7 +218,8 @@ public final class Database implements Resource {
                                     rules.keptStatements()),
                             statements::reportRule,
                             new RecodedColumns(statements::reportRule),
-                            rules);
+                            rules,
+                            new ComputedValues(statements));
             jooq = context;
         }
         return context;
@@ -351,8 +352,9 @@ public final class Database implements Resource {
      * tables and row security still see only the current tenant.
      *
      * <p>The work may also write to the children of a record with a {@code @Version} through jOOQ,
-     * and must then raise that version itself. It may write through a jOOQ context of its own, and
-     * publish to a broker during a transaction.
+     * and must then raise that version itself. It may write through a jOOQ context of its own,
+     * store computed values whose constraints the database cannot check, and publish to a broker
+     * during a transaction.
      */
     public <T extends @Nullable Object, X extends Throwable> T unchecked(Work<T, X> work) throws X {
         return connections.tenants().<T, X>unchecked(work::call);

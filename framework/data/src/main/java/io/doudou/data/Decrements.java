@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import java.math.BigDecimal;
 import java.util.Map;
 
-/** Finds an update that can take a number below the bound of its constraint, as a stock is. */
+/**
+ * Finds an update that can take a number below the bound of its constraint, as a stock is. Only
+ * defaults before 0.7.0 use it.
+ */
 final class Decrements {
 
     private static final Map<Class<?>, Object> MINUS_ONE =

@@ -7,9 +7,13 @@ import io.doudou.fault.Cancelled;
 import io.doudou.fault.ServiceException;
 
 import java.sql.SQLException;
+import java.util.regex.Pattern;
 
 /** Translates a driver's {@link SQLException} to the matching {@link DatabaseException}. */
 final class Failures {
+
+    /** The error by which a {@link GuardedValue} ends its statement. */
+    private static final Pattern BROKEN_RULE = Pattern.compile("doudou\\.broken<([^>']++)");
 
     private Failures() {}
 
@@ -92,6 +96,15 @@ final class Failures {
         }
         if (FailureCodes.isTimeout(failure)) {
             return new StatementTimedOut(message, failure);
+        }
+        var broken = BROKEN_RULE.matcher(message);
+        if (broken.find()) {
+            return new ConstraintViolated(
+                    Rule.CHECK,
+                    "",
+                    "the column %s, but the database computed another value: correct the calculation, or exclude such rows in the filter and count the changed ones"
+                            .formatted(broken.group(1)),
+                    failure);
         }
         if (FailureCodes.isViolation(failure)) {
             return new ConstraintViolated(

@@ -27,6 +27,7 @@ final class Statements {
     private final boolean keepsUnreadableJson;
     private final boolean mapsByName;
     private final boolean appliesTableRules;
+    private final boolean checksComputedValues;
     private final TableWarnings warnings = new TableWarnings();
     private final SqliteInspection inspection;
     private final Map<String, Supplier<RecordTable<?>>> tablesWithTenants =
@@ -43,6 +44,7 @@ final class Statements {
         var defaults = ProjectDefaults.of(settings);
         this.keepsUnreadableJson = StricterRule.UNREADABLE_JSON_UPDATES.binds(defaults);
         this.appliesTableRules = StricterRule.RULES_IN_STATEMENTS.binds(defaults);
+        this.checksComputedValues = StricterRule.COMPUTED_VALUES.binds(defaults);
         this.mapsByName = StricterRule.QUERIES_BY_NAME.binds(defaults);
         this.inspection = new SqliteInspection(connections.address().url(), warnings);
     }
@@ -150,6 +152,10 @@ final class Statements {
 
     boolean appliesTableRules() {
         return appliesTableRules;
+    }
+
+    boolean checksComputedValues() {
+        return checksComputedValues;
     }
 
     /** Refuses or reports an update or a delete that has no filter. */

@@ -107,7 +107,11 @@ record UpdateRules(Statements statements) implements VisitListener {
                 .anyMatch(it -> it.column().isChangeStamp());
     }
 
+    /** Later defaults have {@link ComputedValues} instead. */
     private void requireBounds(QOM.Update<?> update) {
+        if (statements.checksComputedValues()) {
+            return;
+        }
         for (var each : Assignment.of(update.$set())) {
             if (Decrements.isUnguarded(each, update.$table(), update.$where())
                     && !statements.connections().tenants().isUnchecked()) {
@@ -215,7 +219,7 @@ record UpdateRules(Statements statements) implements VisitListener {
                 .toList();
     }
 
-    private static boolean isEmulation(VisitContext visit) {
+    static boolean isEmulation(VisitContext visit) {
         return Stream.of(visit.queryParts())
                 .anyMatch(it -> it instanceof QOM.Truncate || it instanceof QOM.Insert);
     }
@@ -303,7 +307,7 @@ record UpdateRules(Statements statements) implements VisitListener {
     }
 
     /** The statement of a batch whose values come later; its own are only placeholders. */
-    private static @Nullable Query batched(VisitContext visit) {
+    static @Nullable Query batched(VisitContext visit) {
         var execution = visit.context().executeContext();
         return execution != null && execution.batchMode() == BatchMode.SINGLE
                 ? execution.batchQueries()[0]

@@ -73,6 +73,13 @@ abstract class UpdateRulesContract {
                                 null));
     }
 
+    private void useDefaults(String release) {
+        database.close();
+        database = Databases.withDefaults(release, url);
+        jooq = database.jooq();
+        stocks = StockDao.of(database);
+    }
+
     private List<IntConsumer> updates() {
         var alias = STOCK.as("s");
         List<IntConsumer> all =
@@ -147,6 +154,7 @@ abstract class UpdateRulesContract {
 
     @Test
     void aColumnThatMustNotBeNegativeIsLoweredOnlyBehindAFilterOnIt() {
+        useDefaults("0.6.0");
         for (var lowered :
                 List.of(
                         STOCK.UNITS.minus(2),
@@ -191,6 +199,7 @@ abstract class UpdateRulesContract {
 
     @Test
     void aFilterGuardsASubtractionOnlyIfItLeavesEnough() {
+        useDefaults("0.6.0");
         var units = STOCK.UNITS;
         ToIntFunction<Condition> lower =
                 filter ->

@@ -3,6 +3,7 @@ package io.doudou.generator.read;
 import io.doudou.generator.model.Constraint;
 import io.doudou.generator.model.Limit;
 import io.doudou.generator.model.Limit.Composed;
+import io.doudou.generator.model.StandardMessages;
 import io.doudou.generator.model.Type;
 import io.doudou.release.StricterRule;
 

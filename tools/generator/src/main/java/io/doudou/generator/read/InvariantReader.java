@@ -4,6 +4,7 @@ import io.doudou.generator.model.Component;
 import io.doudou.generator.model.Constraint;
 import io.doudou.generator.model.Invariant;
 import io.doudou.generator.model.Limit;
+import io.doudou.generator.model.StandardMessages;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 

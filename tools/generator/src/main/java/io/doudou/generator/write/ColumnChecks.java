@@ -3,9 +3,11 @@ package io.doudou.generator.write;
 import com.palantir.javapoet.CodeBlock;
 import com.palantir.javapoet.FieldSpec;
 
+import io.doudou.generator.model.Constraint;
 import io.doudou.generator.model.Limit;
 import io.doudou.generator.model.NestedConstraints;
 import io.doudou.generator.model.Service;
+import io.doudou.generator.model.StandardMessages;
 import io.doudou.generator.model.Table;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
@@ -63,7 +65,7 @@ final class ColumnChecks {
                 code.add(
                         ".must(value -> $L, $S)",
                         outer.apply(limits.condition(constraint.limit(), type, value)),
-                        (depth == 0 ? "" : "has an element that ") + constraint.fallbackMessage());
+                        rule(constraint, type, depth == 0 ? "" : "has an element that "));
             }
         }
         use.value()
@@ -75,6 +77,16 @@ final class ColumnChecks {
                                         each,
                                         depth + 1,
                                         inner -> outer.apply(all(type, each, depth, inner))));
+    }
+
+    /** A message of the program's own is followed by the standard ones, which have the bounds. */
+    private static String rule(Constraint constraint, Type type, String prefix) {
+        var message = prefix + constraint.fallbackMessage();
+        var standard =
+                constraint.limit().parts().stream()
+                        .map(it -> prefix + StandardMessages.of(it, type))
+                        .collect(Collectors.joining("\0"));
+        return message.equals(standard) ? message : message + "\0" + standard;
     }
 
     private static CodeBlock all(Type container, TypeUse element, int depth, CodeBlock condition) {

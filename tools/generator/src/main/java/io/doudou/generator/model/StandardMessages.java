@@ -1,15 +1,14 @@
-package io.doudou.generator.read;
+package io.doudou.generator.model;
 
-import io.doudou.generator.model.Limit;
-import io.doudou.generator.model.ScalarKind;
-import io.doudou.generator.model.Type;
-
-/** The default validation messages, which follow the name of a value: "must be at most 100". */
-final class StandardMessages {
+/**
+ * The default validation messages, which follow the name of a value: "must be at most 100". The
+ * module {@code data} reads the bounds of a column from them.
+ */
+public final class StandardMessages {
 
     private StandardMessages() {}
 
-    static String of(Limit limit, Type type) {
+    public static String of(Limit limit, Type type) {
         return switch (limit) {
             case Limit.AtLeast least ->
                     (least.inclusive() ? "must be at least " : "must be more than ")
