@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNullElse;
 import com.zaxxer.hikari.HikariConfig;
 import com.zaxxer.hikari.HikariDataSource;
 
+import io.doudou.data.engine.FailureCodes;
 import io.doudou.data.engine.H2File;
 import io.doudou.data.sql.Jdbc;
 
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.net.SocketTimeoutException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Properties;
@@ -28,6 +30,10 @@ import javax.sql.DataSource;
  */
 record TakenSource(
         DataSource original, @Nullable HikariDataSource pool, @Nullable DataSource driver) {
+
+    private static final String SLOW_SET_UP =
+            "the pool's connectionInitSql timed out: make it faster, or raise connectTimeout in the"
+                    + " URL, or socketTimeout if that is set";
 
     private static final Logger LOG = Logs.DATABASE;
 
@@ -132,7 +138,16 @@ record TakenSource(
     /** Runs the pool's first statement on a new connection. */
     void initialize(Connection connection) throws SQLException {
         if (pool != null && pool.getConnectionInitSql() != null) {
-            Jdbc.execute(connection, pool.getConnectionInitSql());
+            try {
+                Jdbc.execute(connection, pool.getConnectionInitSql());
+            } catch (SQLException failure) {
+                boolean isSlow =
+                        FailureCodes.causes(failure)
+                                .anyMatch(SocketTimeoutException.class::isInstance);
+                throw isSlow
+                        ? new SQLException(SLOW_SET_UP, failure.getSQLState(), failure)
+                        : failure;
+            }
         }
     }
 
