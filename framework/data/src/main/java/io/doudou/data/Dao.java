@@ -244,7 +244,8 @@ public abstract class Dao<R, K> {
 
     /**
      * Begins a jOOQ update of this table that increments the version, for values that the database
-     * computes. Validation constraints apply only to the values that it binds.
+     * computes. It throws {@link ConstraintViolated} if such a value breaks a validation
+     * constraint, and is refused if the database cannot check that (from the defaults of 0.7.0 on).
      *
      * <pre>{@code
      * int rows = products.updating()
@@ -332,10 +333,22 @@ public abstract class Dao<R, K> {
      *
      * @return a list for every value, which may be empty, in the order of the values
      * @throws IllegalArgumentException if the field is no column of this table
+     * @throws StatementRefused with the defaults of 0.7.0, in {@code Tenant.ALL}, if the column is
+     *     or refers to a key that is unique only within a tenant
      */
     public final <V> Map<V, List<R>> selectGrouped(
             Field<V> column, Collection<? extends V> values, OrderField<?>... order) {
         int index = index(column);
+        if (sql.tenant() != null
+                && sql.currentTenant() == null
+                && table().isKeyWithinTenant(column)) {
+            statements
+                    .connections()
+                    .tenants()
+                    .refuseMixed(
+                            "%s.%s is unique only within a tenant, so selectGrouped in Tenant.ALL would merge the rows of several: call it in Tenant.of(id).run(...), or group the result of select by the tenant too"
+                                    .formatted(sql.name(), column.getName()));
+        }
         return new RowGroups<V, R>(
                         some -> select(column.in(some), order),
                         row -> ValueCells.of(this, row).get(index),

@@ -49,7 +49,7 @@ record JooqSession(Transactions transactions, @Nullable Session begun, boolean i
         configuration.set(new OwnConversions(configuration.converterProvider(), report));
         checks.forEach(configuration::setAppending);
         var tenants = transactions.connections().tenants();
-        configuration.setAppending(LazyQueries.check(tenants));
+        configuration.setAppending(LazyQueries.check(tenants, work -> inspect(transactions, work)));
         configuration.setAppending(BuiltForTenant.check(tenants));
         configuration.setAppending(TenantQueries.keptStatements());
 

@@ -49,18 +49,28 @@ final class LazyQueries extends Settings {
         return super.getFetchIntermediateResult();
     }
 
-    static ExecuteListener check(TenantTables tables) {
+    static ExecuteListener check(TenantTables tables, TenantTables.Catalog catalog) {
         return ExecuteListener.onRenderEnd(
-                context -> Tenant.find().ifPresent(it -> check(it, context.sql(), tables)));
+                context ->
+                        Tenant.find().ifPresent(it -> check(it, context.sql(), tables, catalog)));
     }
 
-    private static void check(Tenant reader, @Nullable String sql, TenantTables tables) {
+    private static void check(
+            Tenant reader,
+            @Nullable String sql,
+            TenantTables tables,
+            TenantTables.Catalog catalog) {
         var unread = UNREAD.get();
         if (unread.isEmpty() || !isCalledBy("lambda$fetchStream")) {
             return;
         }
-        if (!unread.containsKey(reader) && sql != null && tables.hasTenants(sql)) {
-            throw new StatementRefused(OTHER_TENANT, null);
+        if (!unread.containsKey(reader) && sql != null) {
+            if (tables.hasTenants(sql)) {
+                throw new StatementRefused(OTHER_TENANT, null);
+            }
+            if (tables.mayReach(sql, catalog)) {
+                tables.refuseMixed(OTHER_TENANT);
+            }
         }
         unread.computeIfPresent(reader, (_, count) -> count == 1 ? null : count - 1);
     }

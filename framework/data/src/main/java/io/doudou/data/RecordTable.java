@@ -5,6 +5,7 @@ import io.doudou.data.Column.Trait;
 
 import org.jooq.Field;
 import org.jooq.ForeignKey;
+import org.jooq.Key;
 import org.jooq.Record;
 import org.jooq.TableField;
 import org.jooq.UniqueKey;
@@ -20,6 +21,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * The base class of the jOOQ table that is generated for each {@code @Table} record. Its fields are
@@ -108,6 +111,28 @@ public abstract class RecordTable<R> extends TableImpl<Record> {
     /** Null if it has no tenants. */
     final @Nullable TenantColumn tenant() {
         return tenant;
+    }
+
+    /** Whether two tenants may each have a row of their own that one value of the column names. */
+    final boolean isKeyWithinTenant(Field<?> field) {
+        var column = declaration(field).orElseThrow();
+        var type = column.type().plain().jooq().getType();
+        if (tenant == null
+                || column.is(Trait.TENANT)
+                || column.is(Trait.GENERATED)
+                || type == UUID.class
+                || type == Boolean.class
+                || field.getType().isEnum()) {
+            return false;
+        }
+        var keys =
+                Stream.<Key<?>>concat(getKeys().stream(), getReferences().stream())
+                        .map(key -> key.getFields().stream().map(Field::getName).toList())
+                        .filter(names -> names.contains(column.name()))
+                        .toList();
+        var own = tenant.column().name();
+        return keys.stream().noneMatch(names -> names.size() == 1)
+                && keys.stream().anyMatch(names -> names.contains(own));
     }
 
     final RecordTable<R> unaliased() {

@@ -11,11 +11,25 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Reads the views, routines and triggers of a database that has no row security. */
+/** Reads the views, routines and triggers of a database. */
 record StoredPrograms(Connection connection, Dialect dialect) {
 
     private static final Pattern WORD = Pattern.compile("[\\p{L}\\p{N}_$]+");
     private static final Pattern CALL = Pattern.compile("([\\p{L}\\p{N}_$]++)[\"`]?\\s*\\(");
+
+    /** The information schema of PostgreSQL shows a text only to its owner. */
+    private static final String POSTGRES_VIEWS =
+            """
+            select viewname, definition from pg_views
+            where schemaname not in ('pg_catalog', 'information_schema')
+            """;
+
+    private static final String POSTGRES_ROUTINES =
+            """
+            select proname, pg_get_functiondef(p.oid) from pg_proc p join pg_language l on l.oid = prolang
+            where lanname not in ('c', 'internal')
+                and pronamespace::regnamespace::text not in ('pg_catalog', 'information_schema')
+            """;
 
     /**
      * @param name in lower case
@@ -37,6 +51,9 @@ record StoredPrograms(Connection connection, Dialect dialect) {
     }
 
     List<Program> views() throws SQLException {
+        if (dialect == Dialect.POSTGRES) {
+            return read(POSTGRES_VIEWS);
+        }
         return read(
                 dialect == Dialect.SQLITE
                         ? "select name, sql from sqlite_master where type = 'view'"
@@ -52,7 +69,8 @@ record StoredPrograms(Connection connection, Dialect dialect) {
         return switch (dialect) {
             case SQLITE -> List.of();
             case MARIADB, MYSQL -> read(all + "routine_schema = database()");
-            case H2, POSTGRES ->
+            case POSTGRES -> read(POSTGRES_ROUTINES);
+            case H2 ->
                     Stream.concat(read(all + "routine_definition is not null").stream(), compiled())
                             .toList();
         };

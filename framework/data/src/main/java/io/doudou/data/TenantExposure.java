@@ -148,7 +148,8 @@ record TenantExposure(
         };
     }
 
-    private static TenantExposure withoutRowSecurity(
+    /** On PostgreSQL, this finds all that reaches the tables, whether a policy limits it or not. */
+    static TenantExposure withoutRowSecurity(
             Connection connection, Dialect dialect, Set<String> tables) throws SQLException {
         var stored = new StoredPrograms(connection, dialect);
         var views = stored.views();

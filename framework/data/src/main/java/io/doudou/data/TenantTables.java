@@ -19,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.Pattern;
@@ -49,6 +50,7 @@ final class TenantTables implements TenantCaches {
     private final DeclaredTenants declared;
     private final Dialect dialect;
     private final boolean isStrict;
+    private final boolean refusesMixedWork;
     private final boolean hasClaim;
     private final WarnOnce keysOfOthers = new WarnOnce();
 
@@ -67,6 +69,7 @@ final class TenantTables implements TenantCaches {
         this.dialect = dialect;
         this.declared = new DeclaredTenants(dialect);
         this.isStrict = StricterRule.CLOSED_TENANTS.binds(settings);
+        this.refusesMixedWork = StricterRule.WORK_FOR_ALL_TENANTS.binds(settings);
         this.hasClaim = !settings.text("GDD_LOGIN_TENANT_CLAIM").orElse("").isBlank();
     }
 
@@ -382,6 +385,25 @@ final class TenantTables implements TenantCaches {
                         .anyMatch(this::isReached);
     }
 
+    /**
+     * Whether SQL may reach rows with tenants, also through views and routines. It asks the catalog
+     * each time, because another process may have created them.
+     */
+    boolean mayReach(String sql, Catalog catalog) {
+        discover(catalog);
+        var reaches = new AtomicBoolean();
+        if (!isEmpty()) {
+            ask(
+                    catalog,
+                    connection -> {
+                        var all = TenantExposure.withoutRowSecurity(connection, dialect, tables);
+                        reaches.set(all.isUsedBy(sql, dialect));
+                        return true;
+                    });
+        }
+        return reaches.get();
+    }
+
     /** Whether it is a table with tenants, or a view that is known to read one. */
     private boolean isReached(String name) {
         var last = inspected;
@@ -418,6 +440,14 @@ final class TenantTables implements TenantCaches {
             throw new StatementRefused(problem, null);
         }
         callSites.warn(tolerated(problem));
+    }
+
+    /** Refuses or reports work that would take the rows of one tenant for those of another. */
+    void refuseMixed(String problem) {
+        if (refusesMixedWork) {
+            throw new StatementRefused(problem, null);
+        }
+        callSites.warn(problem + " (an error from doudou.defaults 0.7.0 on)");
     }
 
     private static String tolerated(String problem) {

@@ -1,0 +1,241 @@
+package io.doudou.data.tenant;
+
+import static io.doudou.data.Conditions.allRows;
+import static io.doudou.data.tenant.BillTable.BILL;
+import static io.doudou.data.tenant.ClientTable.CLIENT;
+import static io.doudou.data.tenant.MeterTable.METER;
+import static io.doudou.data.tenant.QuotaTable.QUOTA;
+import static io.doudou.data.tenant.ReceiptLinesTable.RECEIPT_LINES;
+import static io.doudou.testkit.Eventually.eventually;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.doudou.broker.Broker;
+import io.doudou.broker.DeadLetter;
+import io.doudou.broker.Message;
+import io.doudou.broker.SubscriptionOptions;
+import io.doudou.call.Tenant;
+import io.doudou.data.Database;
+import io.doudou.data.Databases;
+import io.doudou.data.Dialect;
+import io.doudou.data.StatementRefused;
+import io.doudou.data.outbox.Outbox;
+import io.doudou.data.schema.Tables;
+import io.doudou.testkit.LogLines;
+import io.doudou.time.Ticker;
+
+import org.jooq.impl.DSL;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.Parameter;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
+
+/** Work that concerns several tenants keeps their rows apart. */
+abstract class AllTenantsContract {
+
+    private static final Tenant ACME = Tenant.of("acme");
+    private static final Tenant OTHER = Tenant.of("other");
+    private static final String WARNING = "(an error from doudou.defaults 0.7.0 on)";
+
+    @Parameter private Dialect dialect;
+    @AutoClose private Database database;
+    private String url;
+    private ClientDao clients;
+    private MeterDao meters;
+    private BillDao bills;
+
+    @BeforeEach
+    void open() {
+        url = Databases.forTenants(dialect);
+        database = Database.at(url);
+        Tables.update(database, Tariff.class, Client.class, Meter.class, Bill.class);
+        clients = ClientDao.of(database);
+        meters = MeterDao.of(database);
+        bills = BillDao.of(database);
+        TariffDao.of(database).insert(new Tariff(1, "flat"));
+        for (var tenant : List.of(ACME, OTHER)) {
+            tenant.run(
+                    () -> {
+                        long client = clients.insert(new Client(0, "", "a@b.c", 1, null)).id();
+                        meters.insert(new Meter("m1", "", 3));
+                        bills.insert(new Bill(0, "", client, "m1", 1, 10));
+                    });
+        }
+    }
+
+    @Test
+    void groupsByAKeyOfEachTenantAreRefusedWhateverTheRowsAre() {
+        List<Runnable> merging =
+                List.of(
+                        () -> bills.selectGrouped(BILL.METER, List.of("m1")),
+                        () -> bills.selectGrouped(BILL.METER, List.of()),
+                        () -> meters.selectGrouped(METER.CODE, List.of("m1")),
+                        () -> clients.selectGrouped(CLIENT.EMAIL, List.of("a@b.c")));
+
+        for (var call : merging) {
+            ACME.run(call::run);
+            assertThatThrownBy(() -> Tenant.ALL.run(call::run))
+                    .isInstanceOf(StatementRefused.class)
+                    .hasMessageContaining("unique only within a tenant");
+        }
+    }
+
+    @Test
+    void groupsByValuesThatMeanTheSameInAllTenantsAreRight() {
+        Tenant.ALL.run(
+                () -> {
+                    var id = clients.selectAll().getFirst().id();
+                    assertThat(bills.selectGrouped(BILL.CLIENT_ID, List.of(id)).get(id)).hasSize(1);
+                    assertThat(clients.selectGrouped(CLIENT.ID, List.of(id)).get(id)).hasSize(1);
+                    assertThat(only(meters.selectGrouped(METER.ORG, List.of("acme")))).hasSize(1);
+                    assertThat(only(clients.selectGrouped(CLIENT.TARIFF_ID, List.of(1L))))
+                            .hasSize(2);
+                    assertThat(only(bills.selectGrouped(BILL.AMOUNT, List.of(10)))).hasSize(2);
+                });
+    }
+
+    private static <R> List<R> only(Map<?, List<R>> groups) {
+        return groups.values().iterator().next();
+    }
+
+    @Test
+    void noOtherMethodChoosesAmongTheRowsOfSeveralTenants() {
+        Tenant.ALL.run(
+                () -> {
+                    assertThatThrownBy(() -> meters.find(METER.CODE.eq("m1")))
+                            .hasMessageContaining("several rows");
+                    assertThat(meters.get(new MeterDao.Key("m1", ""))).isEmpty();
+                    assertThat(meters.get(new MeterDao.Key("m1", "other")).map(Meter::org))
+                            .contains("other");
+                    assertThat(clients.upsert(new Client(0, "other", "a@b.c", 1, null)).org())
+                            .isEqualTo("other");
+                    assertThat(clients.selectAll())
+                            .map(Client::org)
+                            .containsExactlyInAnyOrder("acme", "other");
+                });
+    }
+
+    @Test
+    void aLazyQueryOfAViewOrFunctionWithTenantsIsNotReadForAnother() {
+        for (var sql : viewsAndFunctions("meter")) {
+            var stream = builtForAcme(database, sql);
+            assertThatThrownBy(() -> Tenant.ALL.run(stream::count), sql)
+                    .hasMessageContaining("fetchLazy()");
+        }
+    }
+
+    @Test
+    void aLazyQueryOfAViewOrFunctionOfSharedRowsIsReadForAny() {
+        for (var sql : viewsAndFunctions("tariff")) {
+            var stream = builtForAcme(database, sql);
+            assertThat(OTHER.call(stream::count)).as(sql).isOne();
+        }
+    }
+
+    /** A stream that the call returned itself would keep its tenant. */
+    private static Stream<?> builtForAcme(Database database, String sql) {
+        return ACME.call(() -> List.of(database.jooq().resultQuery(sql).fetchStream())).getFirst();
+    }
+
+    /** Creates them behind the back of the database under test, and returns a query of each. */
+    private List<String> viewsAndFunctions(String table) {
+        var count = "select count(*) as n from " + table;
+        var queries = new ArrayList<>(List.of("select n from counted"));
+        try (var other = Database.at(url)) {
+            var jooq = other.jooq();
+            Tenant.ALL.run(
+                    () -> {
+                        jooq.execute("create view counted as " + count);
+                        if (dialect == Dialect.POSTGRES) {
+                            jooq.execute(
+                                    "create function total() returns bigint return ("
+                                            + count
+                                            + ")");
+                        } else if (dialect == Dialect.MARIADB || dialect == Dialect.MYSQL) {
+                            jooq.execute(
+                                    "create function total() returns bigint reads sql data return ("
+                                            + count
+                                            + ")");
+                        } else {
+                            return;
+                        }
+                        jooq.execute("create view totals as select total() as n");
+                        queries.addAll(List.of("select total()", "select n from totals"));
+                    });
+        }
+        return queries;
+    }
+
+    @Test
+    void aGuardedSubquerySeesOnlyItsTenant() {
+        Tables.update(database, Quota.class);
+        var quotas = QuotaDao.of(database);
+        var used = DSL.field(DSL.selectCount().from(METER));
+        var take = quotas.updating().set(QUOTA.UNITS, QUOTA.UNITS.minus(used)).where(allRows());
+        ACME.run(() -> quotas.insert(new Quota("", 1)));
+
+        assertThat(ACME.call(take::execute)).isOne();
+        assertThatThrownBy(() -> ACME.run(take::execute)).hasMessageContaining("at least 0");
+    }
+
+    @Test
+    void earlierDefaultsOnlyWarn() {
+        var sql = viewsAndFunctions("meter").getLast();
+        try (var earlier = Databases.withDefaults("0.6.0", url);
+                var log = new LogLines("io.doudou.data")) {
+            var old = BillDao.of(earlier);
+            var _ = MeterDao.of(earlier);
+            var stream = builtForAcme(earlier, sql);
+
+            assertThat(Tenant.ALL.call(stream::count)).isOne();
+            assertThat(only(Tenant.ALL.call(() -> old.selectGrouped(BILL.METER, List.of("m1")))))
+                    .hasSize(2);
+            assertThat(log.with(WARNING)).hasSize(2);
+        }
+    }
+
+    @Test
+    void aTableOfTenantsKeepsLateTasksFromWritingForADeletedOne() throws Exception {
+        Tables.update(database, Merchant.class, Receipt.class);
+        var merchants = MerchantDao.of(database);
+        var receipts = ReceiptDao.of(database);
+        var receipt = new Receipt(0, "", List.of(new Receipt.Line("tea")));
+        var deleted = new CountDownLatch(1);
+        try (var broker = Broker.inMemory(Ticker.system(), new Random(1));
+                var outbox = Outbox.of(database, broker)) {
+            outbox.subscribe(
+                    "print",
+                    _ -> {
+                        deleted.await();
+                        receipts.insert(receipt);
+                    },
+                    SubscriptionOptions.queue("printers").attempts(2));
+            for (var tenant : List.of(ACME, OTHER)) {
+                merchants.insert(new Merchant(tenant.id()));
+                tenant.run(() -> receipts.insert(receipt));
+                tenant.run(() -> outbox.publish("print", Message.of(tenant.id())));
+            }
+
+            merchants.delete("acme");
+            deleted.countDown();
+
+            eventually(() -> !outbox.queues().isEmpty());
+            var letters = outbox.queues().getFirst().deadLetters();
+            eventually(() -> letters.count() == 1 && OTHER.call(receipts::countAll) == 2);
+            var letter = letters.find(_ -> true, 1).getFirst();
+            assertThat(letter.text()).isEqualTo("acme");
+            assertThat(letter.header(DeadLetter.REASON).orElseThrow())
+                    .contains("ConstraintViolated");
+        }
+        assertThat(ACME.call(receipts::countAll)).isZero();
+        assertThat(Tenant.ALL.call(() -> database.jooq().fetchCount(RECEIPT_LINES))).isEqualTo(2);
+    }
+}
