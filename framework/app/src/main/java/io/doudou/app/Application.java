@@ -604,6 +604,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     /** Makes it a part of a test, before it gets jobs or clients. */
     void join(Neighbourhood others) {
         neighbourhood = others;
+        credentials.expectStandIns();
         jobs.follow(others.clock());
     }
 

@@ -7,8 +7,10 @@ import io.doudou.http.AccessOptions;
 import io.doudou.http.Attempt;
 import io.doudou.http.CallFilter;
 import io.doudou.http.ClientOptions;
+import io.doudou.http.Outgoing;
 import io.doudou.http.Routes;
 import io.doudou.http.client.Clients;
+import io.doudou.http.text.RemoteScope;
 import io.doudou.http.text.ServiceList;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
@@ -44,6 +46,7 @@ final class CallCredentials implements CallFilter {
     private final Thread startThread;
     private final ServiceList fallback;
     private final boolean hasCertificate;
+    private final AllTenantsCalls allTenants;
     private final Set<String> clients = ConcurrentHashMap.newKeySet();
     private final Set<String> explained = ConcurrentHashMap.newKeySet();
 
@@ -53,6 +56,7 @@ final class CallCredentials implements CallFilter {
     private volatile boolean hasLogin;
     private volatile boolean isChecked;
     private volatile boolean hasCallers;
+    private volatile boolean hasStandIns;
 
     /** What a call carries. */
     private enum Credential {
@@ -71,6 +75,7 @@ final class CallCredentials implements CallFilter {
         this.startThread = startThread;
         this.fallback = ServiceList.of(settings.get(AccessOptions.PROGRAM_FALLBACK));
         this.hasCertificate = !settings.get(ClientOptions.OWN_CERTIFICATE).isEmpty();
+        this.allTenants = new AllTenantsCalls(settings);
     }
 
     /** Whether any call can have a credential. */
@@ -86,6 +91,11 @@ final class CallCredentials implements CallFilter {
     /** Notes that the application serves or forwards requests. */
     void expectCallers() {
         hasCallers = true;
+    }
+
+    /** Notes that the application is in a test, where third parties have no addresses. */
+    void expectStandIns() {
+        hasStandIns = true;
     }
 
     /** Whether the current thread does the program's own work while it has no caller. */
@@ -169,6 +179,9 @@ final class CallCredentials implements CallFilter {
         switch (credential(caller, service)) {
             case OF_SERVICE -> withServiceLogin(attempt, next);
             case OF_CALLER -> {
+                if (!hasStandIns || !RemoteScope.isActive()) {
+                    allTenants.check(service, attempt.request());
+                }
                 if (attempt.request().headers().first(AUTHORIZATION).isEmpty()) {
                     attempt.header(AUTHORIZATION, caller.authorization().orElseThrow());
                 }
@@ -196,6 +209,13 @@ final class CallCredentials implements CallFilter {
         }
         if (!isThirdParty(service)) {
             explainMissingContext(service, attempt.method(), attempt.status());
+        }
+    }
+
+    /** Checks a call that passes its caller on in this process, unless a stand-in takes it. */
+    void checkTenant(String service, Outgoing request) {
+        if (!RemoteScope.isActive()) {
+            allTenants.check(service, request);
         }
     }
 

@@ -48,6 +48,7 @@ record InProcessClient(
 
     @Override
     public NodeResponse send(Outgoing request, TimeLimit limit, NodeResponse.Shape shape) {
+        credentials.checkTenant(service, request);
         if (!credentials.isEnabled() || !credentials.actsAsProgram(credentials.caller(), service)) {
             return dispatch(request, limit, shape);
         }

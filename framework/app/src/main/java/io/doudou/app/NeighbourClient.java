@@ -107,6 +107,9 @@ record NeighbourClient(
                 caller.isKnown() && (hasTestToken || !credentials.hasLogin())
                         ? caller
                         : Caller.UNKNOWN;
+        if (seen.isKnown()) {
+            credentials.checkTenant(service, request);
+        }
         // A service without a login of its own in the test would not compare them.
         if (tenant.isPresent() && seen.tenant().isPresent() && !tenant.equals(seen.tenant())) {
             throw TenantCheck.denied();
