@@ -15,6 +15,7 @@ import io.doudou.http.server.ServerParts;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 import io.doudou.registry.Sighting;
+import io.doudou.release.StricterRule;
 import io.doudou.time.Ticker;
 
 import java.io.IOException;
@@ -70,6 +71,10 @@ final class ServerSetup {
         this.routes = role.routes(served, plan.managementRoutes());
         var memory = plan.sharedMemory().orElseGet(() -> ServerParts.budget(settings, ticker));
         this.parts = ServerParts.of(settings, ticker, routes, filterSettings(), memory);
+        parts.dispatcher()
+                .refuseJsonAt(
+                        BodilessMethods.of(plan.services()),
+                        StricterRule.UNREAD_BODIES.binds(settings));
     }
 
     private ServedRoutes servedIn(String protocol) {

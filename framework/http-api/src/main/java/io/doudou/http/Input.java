@@ -38,12 +38,10 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.System.Logger.Level;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -76,6 +74,7 @@ public final class Input {
     private final Problems problems = new Problems();
     private @Nullable QueryParameters query;
     private @Nullable QueryParameters form;
+    private @Nullable MergePatch mergePatch;
     private boolean isAuthorizationMissing;
 
     /** The media type of a form or XML body; empty for JSON. */
@@ -291,28 +290,21 @@ public final class Input {
         return request.answerEncoding() == null ? codec : NonFinite.allowedIn(codec);
     }
 
-    /** Warns if the body is a JSON Merge Patch with an object at this path, which is not merged. */
+    /**
+     * Checks that the body, if it is a JSON Merge Patch, has no part of an object that is replaced.
+     *
+     * @param path that of the object; to refuse and not warn, followed by an empty string and the
+     *     members that make the object whole: see {@link MergePatch#check}
+     * @throws Fault 400 for a part
+     */
     public void checkMergePatch(String... path) {
-        if (!contentType().regionMatches(true, 0, MERGE_PATCH, 0, MERGE_PATCH.length())
-                || !(request.body() instanceof Body.Bytes body)
-                || body.isEmpty()) {
-            return;
-        }
-        var value =
-                Decoding.<@Nullable Object, RuntimeException>chargedBriefly(
-                        () -> DeepObjects.parse(body.content(), ""));
-        for (var name : path) {
-            value = value instanceof Map<?, ?> members ? members.get(name) : null;
-        }
-        if (value instanceof Map) {
-            System.getLogger(Input.class.getName())
-                    .log(
-                            Level.WARNING,
-                            "a merge patch changes a part of {0}, but its Change holds a whole"
-                                + " value, which replaces the other members: give it a record of"
-                                + " Change components or a map of @Nullable values, and merge"
-                                + " these",
-                            String.join(".", path));
+        if (contentType().regionMatches(true, 0, MERGE_PATCH, 0, MERGE_PATCH.length())
+                && request.body() instanceof Body.Bytes body
+                && !body.isEmpty()) {
+            if (mergePatch == null) {
+                mergePatch = MergePatch.of(body);
+            }
+            mergePatch.check(List.of(path));
         }
     }
 

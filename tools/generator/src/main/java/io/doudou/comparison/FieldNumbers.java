@@ -95,7 +95,9 @@ public final class FieldNumbers {
         var members = new ArrayList<Member>();
         block.present().values().forEach(member -> members.add(numbered(dated(member))));
         for (var old : unclaimed) {
-            if (old.kind().hasName()) {
+            // The line of a body tells the server that earlier callers may still send one.
+            if (old.kind().hasName()
+                    || (old.isBody() && members.stream().noneMatch(Member::isBody))) {
                 members.add(old.asRemoved());
             }
         }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Finds the handler of each request: that of a route, or one that refuses the request through the
@@ -40,6 +41,7 @@ public class Dispatcher {
     private final RouteTable table = new RouteTable();
     private final Map<String, Endpoint> procedures = new HashMap<>();
     private RequestProtocols protocols = RequestProtocols.NONE;
+    private UnreadJson unreadJson = new UnreadJson(Set.of(), false);
     private @Nullable Fallback fallback;
     private boolean hasPublicRoutes;
     private final WarnOnce warningOfClosed = new WarnOnce();
@@ -296,6 +298,20 @@ public class Dispatcher {
         if (refusal.isPresent()) {
             throw refusal.get();
         }
+    }
+
+    /**
+     * Names the routes whose methods would drop JSON. Called before the first request.
+     *
+     * @param routes each as verb, space and path
+     * @param isStrict false if earlier defaults only warn
+     */
+    public void refuseJsonAt(Set<String> routes, boolean isStrict) {
+        unreadJson = new UnreadJson(routes, isStrict);
+    }
+
+    public UnreadJson unreadJson() {
+        return unreadJson;
     }
 
     StrayValues strayValues() {

@@ -102,6 +102,12 @@ final class RoutedRequest {
         return true;
     }
 
+    /** Whether its method would drop JSON in its body. */
+    boolean mayLoseJson() {
+        return isPlainHttp()
+                && parts.dispatcher().unreadJson().concerns(endpoint().route(), headers);
+    }
+
     /** Selects a call that has taken over the connection. */
     void routeToTakeover(ProtocolRequest call) {
         target = ROOT;

@@ -70,6 +70,9 @@ final class ServerExchange implements NearDeadlines.Watched {
     // Whether the handler still runs, although the exchange has ended.
     private boolean isAbandoned;
 
+    // Null unless the method takes no body, and the request has one.
+    private @Nullable BodyStart unread;
+
     // Null until the state is RESPONDING.
     private @Nullable StreamedResponse streamed;
 
@@ -137,11 +140,7 @@ final class ServerExchange implements NearDeadlines.Watched {
             return;
         }
         switch (intake) {
-            case DROPPED -> {
-                if (!body.isCheapToDiscard()) {
-                    start(Response.NO_BODY);
-                }
-            }
+            case DROPPED -> discard();
             case WHOLE -> {
                 body.collect(parts);
                 sendContinue();
@@ -152,6 +151,17 @@ final class ServerExchange implements NearDeadlines.Watched {
             }
             case ITEMS -> startReading(body.streamLines(parts, this::resume));
             case FRAMES -> startReading(body.streamFrames(parts, this::resume));
+        }
+    }
+
+    private void discard() {
+        if (head().hasBody() && request.mayLoseJson()) {
+            unread = new BodyStart(head().headers());
+        }
+        if (unread != null && unread.isLabelledJson()) {
+            sendContinue();
+        } else if (!body.isCheapToDiscard()) {
+            start(Response.NO_BODY);
         }
     }
 
@@ -171,11 +181,28 @@ final class ServerExchange implements NearDeadlines.Watched {
         if (state != State.RECEIVING) {
             timeouts.bodyArrived();
         }
+        if (unread != null) {
+            unread.add(in, count);
+        }
         try {
             body.add(in, count, state == State.RECEIVING);
         } catch (Fault refusal) {
             refuse(refusal);
         }
+        if (losesValues() && !body.isCheapToDiscard()) {
+            startWithoutValues();
+        }
+    }
+
+    private boolean losesValues() {
+        return unread != null && state == State.RECEIVING && unread.hasValues();
+    }
+
+    private void startWithoutValues() {
+        parts.dispatcher()
+                .unreadJson()
+                .refusal(request.endpoint().route())
+                .ifPresentOrElse(this::refuse, () -> start(Response.NO_BODY));
     }
 
     /** The body is complete. */
@@ -183,6 +210,8 @@ final class ServerExchange implements NearDeadlines.Watched {
         body.end();
         if (body.isStreamed()) {
             startDeadline();
+        } else if (losesValues()) {
+            startWithoutValues();
         } else if (state == State.RECEIVING) {
             start(body.collected());
         }
