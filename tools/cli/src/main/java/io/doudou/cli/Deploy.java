@@ -1,6 +1,7 @@
 package io.doudou.cli;
 
 import io.doudou.cli.kube.DeployedService;
+import io.doudou.cli.kube.RetiredKeys;
 import io.doudou.cli.project.Failure;
 
 import picocli.CommandLine.Command;
@@ -114,8 +115,10 @@ final class Deploy implements Callable<Integer> {
         guard.check(deployment.home(), service.kubectl(), options.service(deployment.home()));
         if (dryRun) {
             service.showDifference(request);
+            deployment.retiredKeys().ifPresent(RetiredKeys::show);
         } else {
             service.deploy(request, context.ticker(), Duration.ofSeconds(timeoutSeconds));
+            deployment.retiredKeys().ifPresent(RetiredKeys::withdraw);
         }
     }
 

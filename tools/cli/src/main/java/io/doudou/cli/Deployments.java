@@ -2,6 +2,7 @@ package io.doudou.cli;
 
 import io.doudou.cli.kube.DeployedService;
 import io.doudou.cli.kube.DeployedSystem;
+import io.doudou.cli.kube.RetiredKeys;
 import io.doudou.cli.project.BuildTool;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Service;
@@ -29,7 +30,15 @@ final class Deployments {
             CommandContext home,
             DeployedService service,
             DeployedService.Request request,
-            List<SystemProgram> later) {}
+            List<SystemProgram> later) {
+
+        /** Empty outside a system, and until the last of its programs has its turn. */
+        Optional<RetiredKeys> retiredKeys() {
+            return request.system()
+                    .filter(_ -> later.isEmpty())
+                    .map(it -> new RetiredKeys(it.model(), service.kubectl(), home.terminal()));
+        }
+    }
 
     private final CommandContext context;
     private final KubeOptions options;

@@ -1,6 +1,7 @@
 package io.doudou.cli;
 
 import io.doudou.cli.kube.DeployedService;
+import io.doudou.cli.kube.RetiredKeys;
 import io.doudou.cli.project.SystemFolder;
 
 import picocli.CommandLine.Command;
@@ -58,9 +59,10 @@ final class SecretsCommand implements Callable<Integer> {
         } else if (rotate) {
             announced(options.deployed(context)).rotateIdentity(context.ticker(), timeout);
         } else {
-            new Deployments(context, options, Set.of(), false)
-                    .checked()
-                    .forEach(it -> announced(it.service()).createSecrets(it.request()));
+            for (var each : new Deployments(context, options, Set.of(), false).checked()) {
+                announced(each.service()).createSecrets(each.request());
+                each.retiredKeys().ifPresent(RetiredKeys::show);
+            }
         }
         return 0;
     }

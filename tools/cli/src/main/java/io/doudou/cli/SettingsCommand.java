@@ -5,6 +5,7 @@ import io.doudou.cli.feature.SigningKey;
 import io.doudou.cli.feature.Variable;
 import io.doudou.cli.kube.Environment;
 import io.doudou.cli.kube.MachineSettings;
+import io.doudou.cli.kube.RetiredKeys;
 import io.doudou.cli.pack.EnvironmentFile;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
@@ -22,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -78,16 +80,41 @@ final class SettingsCommand implements Callable<Integer> {
                     EnvironmentFile.text(
                             "Secret keys of doudou svc settings. Keep this file.", keys.all()));
             show(keysFile, "has the keys; keep it, and keep it secret");
-            if (earlier.isEmpty()) {
-                context.terminal()
-                        .warning(
-                                "all keys are new, so nodes with other keys refuse these; if %s runs already, copy its %s here, and run this again"
-                                        .formatted(profile, keysFile.getFileName()));
-            }
         }
         warnOfVariables(files);
         write(files);
+        // These come last, where they are read.
+        var file = String.valueOf(keysFile.getFileName());
+        RetiredKeys.among(earlier.keySet(), build.system().orElseThrow().model())
+                .forEach(it -> warnOfRetired(it, file));
+        warnOfNewKeys(earlier.keySet(), keys.all().keySet(), profile);
         return 0;
+    }
+
+    /** The key stays, because the checkout may be old, and the file is its only copy. */
+    private void warnOfRetired(String program, String keysFile) {
+        context.terminal()
+                .warning(
+                        "%1$s has the key of %2$s, but this commit gives it no identity. Running services accept that key until they restart with the new files. If %2$s is retired or no longer admitted, install all files, and delete the line %3$s; otherwise they would cut it off, so use the latest commit"
+                                .formatted(keysFile, program, SystemKeys.entryOf(program)));
+    }
+
+    /** Nothing that a clone has can tell a first run from one without the file of the keys. */
+    private void warnOfNewKeys(Set<String> earlier, Set<String> now, String profile) {
+        var created = new TreeSet<>(now);
+        created.removeAll(earlier);
+        if (!created.isEmpty()) {
+            context.terminal()
+                    .warning(
+                            "%s, so a service that gets its new file alone is cut off from the others. If %s runs with keys from another machine, install nothing: replace %s with that machine's, and run this again"
+                                    .formatted(
+                                            earlier.isEmpty()
+                                                    ? "all keys are new"
+                                                    : "these keys are new: "
+                                                            + String.join(", ", created),
+                                            profile,
+                                            MachineSettings.keysFile(profile)));
+        }
     }
 
     /** {@code svc deploy} takes secrets from these variables, so a pipeline may set them. */

@@ -77,6 +77,15 @@ record Depot(Path root) {
         succeeds("", "", "svc contract");
     }
 
+    void retireDesk() throws IOException {
+        for (var module : List.of("desk", "desk-api")) {
+            edit("pom.xml", "<module>" + module + "</module>", "");
+            for (var file : FileTree.files(root.resolve(module))) {
+                Files.delete(file);
+            }
+        }
+    }
+
     /** Pushes no image, but writes the files as if it had. */
     String push(String profile, String where, String tag) {
         System.setProperty("doudou.image", "unused");

@@ -261,6 +261,38 @@ class EnvironmentsTest {
     }
 
     @Test
+    void theKeyOfARetiredServiceIsNamedWhileItIsAcceptedAndThenDeleted() throws IOException {
+        var without = early.copyTo(folder.resolve("retired"));
+        without.retireDesk();
+        var place = new DepotNamespace(cluster, kubelet, "retired", "prod");
+        place.succeeds(early, "", "deploy");
+        var callers = place.variable("stock", "GDD_SYSTEM_CALLERS");
+
+        assertThat(place.succeeds(without, "gateway", "deploy"))
+                .as("a checkout that lacks a living service")
+                .contains("desk keeps running")
+                .doesNotContain("Deleted the key");
+        place.verify();
+        assertThat(place.kubectl("get secret -o name")).contains("private.desk", "public.desk");
+
+        place.succeeds(early, "desk", "shutdown --yes");
+        assertThat(place.succeeds(without, "gateway", "deploy"))
+                .contains("the key of desk is still accepted by stock");
+
+        without.succeeds("prod", "", "svc render");
+        place.apply(without, "stock");
+        assertThat(place.succeeds(without, "stock", "secrets")).contains("keeps the key of desk");
+        assertThat(place.succeeds(without, "", "deploy")).contains("Deleted the key of desk");
+        assertThat(place.kubectl("get secret -o name")).doesNotContain("desk");
+        assertThat(place.succeeds(without, "gateway", "deploy")).doesNotContain("key of desk");
+
+        place.succeeds(early, "stock", "deploy --take-over");
+        assertThat(place.variable("stock", "GDD_SYSTEM_CALLERS"))
+                .startsWith("desk:")
+                .isNotEqualTo(callers);
+    }
+
+    @Test
     void keysThatWereMadeByHandAreDeployedAlsoTwoAtOnce() throws IOException {
         var clone = late.copyTo(folder.resolve("own"));
         var keys = new SystemKeys(Map.of());

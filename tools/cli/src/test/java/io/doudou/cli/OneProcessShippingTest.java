@@ -120,6 +120,35 @@ class OneProcessShippingTest {
     }
 
     @Test
+    void theKeyOfARetiredServiceIsNamedUntilItIsDeleted() throws IOException {
+        var depot = original.copyTo(folder);
+        depot.succeeds("prod", "", "svc settings");
+        assertThat(depot.succeeds("prod", "", "svc settings --one-process"))
+                .doesNotContain("has the key of");
+        var keys = depot.read(".env.prod.keys");
+        depot.retireDesk();
+
+        assertThat(depot.succeeds("prod", "", "svc settings"))
+                .contains("has the key of desk", "delete the line identity.desk");
+        assertThat(settings(depot, "stock")).doesNotContainKey("GDD_SYSTEM_CALLERS");
+        assertThat(depot.read(".env.prod.keys")).as("the checkout may be old").isEqualTo(keys);
+
+        depot.edit(".env.prod.keys", "identity.desk=.*\n", "");
+        assertThat(depot.succeeds("prod", "", "svc settings")).doesNotContain("has the key of");
+    }
+
+    @Test
+    void newKeysAreTheLastWordAlsoBesideAnOldCopyOfTheKeys() throws IOException {
+        var depot = original.copyTo(folder);
+        assertThat(depot.succeeds("prod", "", "svc settings").lines().toList().getLast())
+                .contains("all keys are new", "install nothing");
+
+        depot.edit(".env.prod.keys", "identity.desk=.*\n", "");
+        assertThat(depot.succeeds("prod", "", "svc settings").lines().toList().getLast())
+                .contains("these keys are new: identity.desk");
+    }
+
+    @Test
     void theKeysOfTokensComeFromThePortThatTheProfileGivesTheIssuer() throws IOException {
         var depot = original.copyTo(folder);
         depot.succeeds("", "", "add users");

@@ -13,6 +13,9 @@ import java.util.Objects;
 /** Replaces keys of a system in the cluster, and the pods that read them. */
 record KeyRotation(SystemMember member, Kubectl kubectl, Terminal terminal, Rollout rollout) {
 
+    /** Precedes the name of a new key in the system's keys, until its program signs with it. */
+    static final String PENDING = "next.";
+
     /**
      * Replaces the key with which a program signs its calls, so that no call fails: the callees
      * accept both keys, the program uses the new one, and the callees drop the old one. Each step
@@ -31,7 +34,7 @@ record KeyRotation(SystemMember member, Kubectl kubectl, Terminal terminal, Roll
         var old = new SystemKeys(stored);
         requireOnePair(old);
         requireNoCopies(List.of(old.privateKey(name), old.publicKey(name)), name);
-        var pending = "next." + entry;
+        var pending = PENDING + entry;
         var next =
                 new SystemKeys(
                         stored.containsKey(pending)

@@ -29,11 +29,15 @@ final class SettingsStamp {
     static List<KubeObject> sources(List<KubeObject> objects) {
         return objects.stream()
                 .filter(KubeObject::isWorkload)
-                .flatMap(it -> sourcesIn("", it.podSpec()))
+                .flatMap(it -> sourcesOf(it.podSpec()))
                 .filter(it -> !it.name().isEmpty())
                 .distinct()
                 .sorted(Comparator.comparing(KubeObject::reference))
                 .toList();
+    }
+
+    static Stream<KubeObject> sourcesOf(Json podSpec) {
+        return sourcesIn("", podSpec);
     }
 
     private static Stream<KubeObject> sourcesIn(String field, Json value) {
