@@ -285,15 +285,15 @@ public enum StricterRule {
                 + " file records the wiring of a system; at run time: a missing required setting"),
     CONTEXT_OF_THREADS(
             "0.7.0",
-            "a callback without an executor that needs the caller; at run time: a write on a thread"
-                    + " that a request has started without Parallel, and a transaction that"
+            "a callback that may get the context of another request; at run time: a write on a"
+                    + " thread that a request has started without Parallel, and a transaction that"
                     + " returns a lazy result"),
     COMPUTED_VALUES(
             "0.7.0", "at run time: a value that the database computes against a constraint"),
     WORK_FOR_ALL_TENANTS(
             "0.7.0",
             "at run time, in Tenant.ALL: a call that would see only one tenant, and groups that"
-                    + " would merge tenants"),
+                    + " would merge tenants; a lazy query of a view for another tenant"),
     UNREAD_BODIES(
             "0.7.0",
             "at run time: a body that a method would drop, and a merge patch that would empty"
