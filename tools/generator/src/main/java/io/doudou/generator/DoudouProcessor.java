@@ -276,9 +276,7 @@ public final class DoudouProcessor extends AbstractProcessor {
             new LocalClasses(processingEnv, type -> audit(List.of(type), generator)).watch();
             new DroppedStatements(processingEnv, StricterRule.RULES_IN_STATEMENTS.binds(defaults))
                     .watch();
-            new EscapingWrites(
-                            processingEnv, StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(defaults))
-                    .watch();
+            new EscapingWrites(processingEnv, defaults).watch();
             new ForeignStages(processingEnv, StricterRule.CONTEXT_OF_THREADS.binds(defaults))
                     .watch();
             new UnorderedReceivers(processingEnv, StricterRule.CONSISTENT_EVENTS.binds(defaults))

@@ -6,6 +6,9 @@ import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
 
+import io.doudou.release.ReleaseNumber;
+import io.doudou.release.StricterRule;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.HashSet;
@@ -14,6 +17,7 @@ import java.util.regex.Pattern;
 
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.TypeElement;
 
 /**
  * Reports a task that a transaction gives to another thread, and that writes. At run time, nothing
@@ -31,6 +35,10 @@ final class EscapingWrites extends CallScanner {
             "this task writes in a parallel stream, or in a future without an executor, where it"
                 + " has no caller and no transaction: write on this thread, or give the task to"
                 + " Parallel.executor(); for work of the program itself, use Caller.PROGRAM.run";
+
+    private static final String ON_PLAIN_POOL =
+            "this task may write through another class, and its pool does not know the transaction:"
+                    + " write Parallel.on(pool), which lets it read and refuses its writes";
 
     private static final Pattern STARTS_FUTURE =
             Pattern.compile("java\\.util\\.concurrent\\.CompletableFuture\\.(run|supply)Async");
@@ -50,30 +58,56 @@ final class EscapingWrites extends CallScanner {
     private static final Pattern WRITES =
             Pattern.compile("io\\.doudou\\.data\\.Dao\\.(insert|updat|upsert|delete)\\w*");
 
+    private final Origins origins = new Origins(this);
+    private final ContextTypes types = new ContextTypes(trees);
     private final boolean isError;
+    private final boolean refusesPlainPools;
     private final Set<Tree> reported = new HashSet<>();
 
-    EscapingWrites(ProcessingEnvironment environment, boolean isError) {
+    EscapingWrites(ProcessingEnvironment environment, ReleaseNumber defaults) {
         super(environment);
-        this.isError = isError;
+        this.isError = StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(defaults);
+        this.refusesPlainPools = StricterRule.CONTEXT_OF_THREADS.binds(defaults);
     }
 
     @Override
     public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
         if (nameOf(getCurrentPath()).equals(DATABASE + "transaction")) {
-            for (var each : callsIn(getCurrentPath())) {
-                if ((STARTS_TASK.matcher(nameOf(each)).matches() || isInParallelStream(each))
-                        && tasksOf(each).stream()
-                                .filter(it -> !isOfProgram(it))
-                                .flatMap(it -> callsIn(it).stream())
-                                .anyMatch(this::writes)) {
-                    reportOnce(PROBLEM, each.getLeaf());
-                }
-            }
+            callsIn(getCurrentPath()).stream()
+                    .filter(
+                            it ->
+                                    STARTS_TASK.matcher(nameOf(it)).matches()
+                                            || isInParallelStream(it))
+                    .forEach(this::checkInTransaction);
         } else if (usesCommonPool(call) && writesWithoutContext()) {
             reportOnce(ON_COMMON_POOL, call);
         }
         return super.visitMethodInvocation(call, null);
+    }
+
+    private void checkInTransaction(TreePath start) {
+        var calls =
+                tasksOf(start).stream()
+                        .filter(it -> !isOfProgram(it))
+                        .flatMap(it -> callsIn(it).stream())
+                        .toList();
+        if (calls.stream().anyMatch(this::writes)) {
+            reportOnce(PROBLEM, start.getLeaf());
+        } else if (origins.usesPlainPool(start)
+                && calls.stream().anyMatch(this::mayWrite)
+                && reported.add(start.getLeaf())) {
+            report(refusesPlainPools, "0.7.0", ON_PLAIN_POOL, start.getLeaf());
+        }
+    }
+
+    /** Whether it calls another class that has a database. The names of a DAO say what it does. */
+    private boolean mayWrite(TreePath call) {
+        return trees.getElement(call) instanceof ExecutableElement method
+                && !isOfThisClass(method)
+                && method.getEnclosingElement() instanceof TypeElement type
+                && !nameOf(call).startsWith("io.doudou.data.")
+                && !has(type, "io.doudou.service.Service")
+                && types.needsContext(type);
     }
 
     /** Such a task says that it does not belong to the transaction. */

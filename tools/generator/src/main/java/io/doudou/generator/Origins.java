@@ -63,6 +63,24 @@ final class Origins {
         return !hasExecutor || isOwnExecutor(argumentsOf(call).getLast());
     }
 
+    /** Whether a call gives its task to an executor that is not visibly one of {@code Parallel}. */
+    boolean usesPlainPool(TreePath call) {
+        var name = scanner.nameOf(call);
+        var pool =
+                name.contains("Executor")
+                        ? receiverOf(call)
+                        : name.endsWith("Async")
+                                ? argumentsOf(call).stream().skip(1).findFirst()
+                                : Optional.<TreePath>empty();
+        return pool.filter(it -> !isOwnExecutor(it) && !isDeclaredWithParallel(it)).isPresent();
+    }
+
+    private boolean isDeclaredWithParallel(TreePath name) {
+        return scanner.trees.getElement(name) instanceof VariableElement variable
+                && scanner.trees.getTree(variable) instanceof VariableTree declaration
+                && String.valueOf(declaration.getInitializer()).contains("Parallel.");
+    }
+
     private boolean isOwnExecutor(TreePath executor) {
         if (executor.getLeaf() instanceof IdentifierTree) {
             return initializerOf(executor).filter(this::isOwnExecutor).isPresent();

@@ -17,6 +17,10 @@ class EscapingWritesTest {
 
             abstract class Desk {
                 abstract Dao<?, Long> rooms();
+                final ExecutorService kept = io.doudou.call.Parallel.executor();
+                Audit audit;
+
+                static class Audit { Database database; void note() {} }
 
                 void book(Database database, ExecutorService pool, Bookings events) {
             %s
@@ -81,6 +85,29 @@ class EscapingWritesTest {
                                 ids
                                         + ".parallelStream().map(rooms()::get).toList().stream().forEach(it"
                                         + " -> free());"))
+                .isEmpty();
+    }
+
+    @Test
+    void aTaskThatCallsAnotherClassWithADatabaseNeedsParallel() {
+        var wrong = inTransaction("pool.execute(audit::note);");
+        var future = inTransaction("CompletableFuture.runAsync(() -> audit.note(), pool);");
+
+        assertThat(compile("0.7.0", wrong, future))
+                .hasSize(2)
+                .allMatch(it -> it.matches("ERROR .* write Parallel.on.*"));
+        assertThat(compile("0.6.0", wrong))
+                .singleElement()
+                .asString()
+                .matches("WARNING .*0.7.0 on.");
+        assertThat(
+                        compile(
+                                "0.7.0",
+                                inTransaction(
+                                        "io.doudou.call.Parallel.on(pool).execute(audit::note);"),
+                                inTransaction("CompletableFuture.runAsync(audit::note, kept);"),
+                                inTransaction("pool.execute(() -> rooms().get(1L));"),
+                                "pool.execute(audit::note);"))
                 .isEmpty();
     }
 
