@@ -289,7 +289,9 @@ public enum StricterRule {
                     + " thread that a request has started without Parallel, and a transaction that"
                     + " returns a lazy result"),
     COMPUTED_VALUES(
-            "0.7.0", "at run time: a value that the database computes against a constraint"),
+            "0.7.0",
+            "at run time: a value that the database computes against a constraint; on MySQL and"
+                    + " MariaDB, assignments read old values"),
     WORK_FOR_ALL_TENANTS(
             "0.7.0",
             "at run time, in Tenant.ALL: a call that would see only one tenant, and groups that"

@@ -158,7 +158,7 @@ record ComputedValues(Statements statements) implements VisitListener {
                         column,
                         open.getFirst(),
                         "a batch with bind(...)",
-                        "pass a list of statements to batch");
+                        "pass a list of statements to batch, in a transaction");
             } else if (!statements.checksComputedValues()) {
                 report(
                         statements,

@@ -219,6 +219,7 @@ public final class Database implements Resource {
                             statements::reportRule,
                             new RecodedColumns(statements::reportRule),
                             rules,
+                            new AssignmentOrder(statements),
                             new ComputedValues(statements));
             jooq = context;
         }

@@ -1,23 +1,28 @@
 package io.doudou.generator;
 
-import com.sun.source.util.Trees;
-
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
 import javax.lang.model.util.ElementFilter;
+import javax.lang.model.util.Elements;
+import javax.tools.JavaFileObject;
 
 /**
  * Tells the types that reach a database, a service or a topic from those that only compute, such as
- * a parser. It judges by fields, because javac shows no bodies of other classes.
+ * a parser. It judges by fields and by the text of a source, because javac shows no bodies of other
+ * classes.
  */
-record ContextTypes(Trees trees) {
+record ContextTypes(Elements elements) {
 
     private static final Set<String> OF_DATA =
             Set.of(
@@ -25,6 +30,9 @@ record ContextTypes(Trees trees) {
                     "io.doudou.data.Database",
                     "org.jooq.DSLContext",
                     "javax.sql.DataSource");
+
+    private static final Pattern ASKS =
+            Pattern.compile("\\b(Caller|Tenant)(\\.|::)(current|find)\\b");
 
     /** Keeps the search out of the depths of libraries. */
     private static final int DEPTH_MAX = 5;
@@ -55,7 +63,23 @@ record ContextTypes(Trees trees) {
                         .anyMatch(it -> CallScanner.has(it, "io.doudou.service.Topic"))
                 || (type.getKind() == ElementKind.INTERFACE
                         && type.getPermittedSubclasses().isEmpty()
-                        && trees.getPath(type) != null);
+                        && sourceOf(type).isPresent())
+                || (type.getKind() == ElementKind.CLASS
+                        && !type.getNestingKind().isNested()
+                        && sourceOf(type).filter(ContextTypes::asksForContext).isPresent());
+    }
+
+    private Optional<JavaFileObject> sourceOf(TypeElement type) {
+        return Optional.ofNullable(elements.getFileObjectOf(type))
+                .filter(it -> it.getKind() == JavaFileObject.Kind.SOURCE);
+    }
+
+    private static boolean asksForContext(JavaFileObject source) {
+        try {
+            return ASKS.matcher(source.getCharContent(true)).find();
+        } catch (IOException failure) {
+            throw new UncheckedIOException("cannot read " + source.getName(), failure);
+        }
     }
 
     private static void addParts(TypeElement type, Set<TypeElement> parts) {

@@ -59,7 +59,7 @@ final class EscapingWrites extends CallScanner {
             Pattern.compile("io\\.doudou\\.data\\.Dao\\.(insert|updat|upsert|delete)\\w*");
 
     private final Origins origins = new Origins(this);
-    private final ContextTypes types = new ContextTypes(trees);
+    private final ContextTypes types = new ContextTypes(environment.getElementUtils());
     private final boolean isError;
     private final boolean refusesPlainPools;
     private final Set<Tree> reported = new HashSet<>();

@@ -35,7 +35,7 @@ final class ForeignStages extends CallScanner {
     private static final String GIVES_CONTEXT = "io.doudou.call.CallScope.call";
 
     private final Origins origins = new Origins(this);
-    private final ContextTypes types = new ContextTypes(trees);
+    private final ContextTypes types = new ContextTypes(environment.getElementUtils());
     private final boolean isError;
 
     ForeignStages(ProcessingEnvironment environment, boolean isError) {
@@ -65,6 +65,9 @@ final class ForeignStages extends CallScanner {
     }
 
     private boolean needsContext(TreePath stage) {
+        if (origins.hasFunctionInVariable(stage)) {
+            return true;
+        }
         var calls = tasksOf(stage).stream().flatMap(it -> callsIn(it).stream()).toList();
         return calls.stream().anyMatch(this::usesContext)
                 && calls.stream().map(this::nameOf).noneMatch(GIVES_CONTEXT::equals);

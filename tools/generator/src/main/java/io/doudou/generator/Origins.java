@@ -37,6 +37,9 @@ final class Origins {
 
     private static final Pattern OF_FUTURE = Pattern.compile(FUTURE + "\\w*");
 
+    private static final Pattern IS_FUNCTION =
+            Pattern.compile("java\\.(util\\.function\\.|lang\\.Runnable)");
+
     private static final Pattern CHANGES_CONTEXT =
             Pattern.compile(
                     "io\\.doudou\\.(data\\.Database\\.(transaction|afterCommit)|call\\.(Caller|Tenant|CallScope)\\.(run|call))");
@@ -61,6 +64,17 @@ final class Origins {
                                                         .toString()
                                                         .equals("java.util.concurrent.Executor"));
         return !hasExecutor || isOwnExecutor(argumentsOf(call).getLast());
+    }
+
+    /** Whether a stage gets a function whose code is not written in its place. */
+    boolean hasFunctionInVariable(TreePath stage) {
+        return argumentsOf(stage).stream()
+                .anyMatch(
+                        it ->
+                                scanner.trees.getElement(it) instanceof VariableElement variable
+                                        && IS_FUNCTION
+                                                .matcher(variable.asType().toString())
+                                                .lookingAt());
     }
 
     /** Whether a call gives its task to an executor that is not visibly one of {@code Parallel}. */

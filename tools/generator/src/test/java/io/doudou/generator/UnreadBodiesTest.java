@@ -51,6 +51,9 @@ class UnreadBodiesTest {
                 record Edit(Change<Optional<Address>> address, Change<Details> details, Change<Details> more,
                         Change<Map<String, @org.jspecify.annotations.Nullable Point>> points, Change<Edit> next) {}
 
+                record Plain(Optional<Address> address) {}
+
+                @Patch("/plain") String plain(Plain plain);
                 @Post("/purge") String purge(@Query Optional<String> customer);
                 @Put("/purge") String mark();
                 @Patch("/purge") String touch(@Query @Separator(",") List<String> ids);
@@ -60,6 +63,7 @@ class UnreadBodiesTest {
                 class Served implements Shop {
                     public Served() {}
                     public String purge(Optional<String> customer) { return customer.orElse("all"); }
+                    public String plain(Plain plain) { return "edited"; }
                     public String mark() { return "all"; }
                     public String touch(List<String> ids) { return "all"; }
                     public String hook(byte[] payload) { return "bytes: " + payload.length; }
@@ -217,6 +221,16 @@ class UnreadBodiesTest {
         assertThat(response.statusCode()).isEqualTo(400);
         assertThat(response.body()).contains(name, "send the whole object, " + advice);
         assertThat(patch(shop, JSON, patch).body()).contains("edited");
+    }
+
+    @Test
+    void aPatchWithoutAChangeIsCheckedToo() throws Exception {
+        var part =
+                request(shop, "PATCH", "/plain", MERGE_PATCH, "{\"address\":{\"city\":\"Oslo\"}}");
+
+        assertThat(send(part).body()).contains("also zipCode, point");
+        assertThat(send(request(shop, "PATCH", "/plain", MERGE_PATCH, "{}")).body())
+                .contains("edited");
     }
 
     @Test

@@ -95,6 +95,63 @@ abstract class ComputedValuesContract {
     }
 
     @Test
+    void eachAssignmentReadsTheOldValuesOfItsRow() {
+        offers.updating()
+                .set(OFFER.SPARE, 0L)
+                .set(OFFER.UNITS, OFFER.UNITS.plus(OFFER.SPARE))
+                .set(OFFER.DELTA, DSL.field("units", Integer.class))
+                .where(FIRST)
+                .execute();
+
+        var offer = offers.get(1L).orElseThrow();
+        assertThat(offer)
+                .extracting(Offer::spare, Offer::units, Offer::delta)
+                .containsExactly(0L, 8, 5);
+    }
+
+    @Test
+    void aSwapIsRightOrRefused() {
+        var swap =
+                offers.updating()
+                        .set(OFFER.CONTACT, OFFER.DEPUTY)
+                        .set(OFFER.DEPUTY, OFFER.CONTACT)
+                        .where(FIRST);
+
+        if (isMySql()) {
+            assertThatThrownBy(swap::execute)
+                    .isInstanceOf(StatementRefused.class)
+                    .hasMessageContaining("read each other's columns");
+            assertThat(offers.get(1L)).contains(PEN);
+        } else {
+            swap.execute();
+            assertThat(offers.get(1L).orElseThrow())
+                    .extracting(Offer::contact, Offer::deputy)
+                    .containsExactly(null, "a@b.c");
+        }
+    }
+
+    @Test
+    void earlierDefaultsKeepTheServersOrderOfAssignmentsAndWarnOfIt() {
+        try (var earlier = Databases.withDefaults("0.6.0", url);
+                var log = new LogLines(Database.class)) {
+            OfferDao.of(earlier)
+                    .updating()
+                    .set(OFFER.UNITS, 9)
+                    .set(OFFER.DELTA, OFFER.UNITS)
+                    .where(FIRST)
+                    .execute();
+
+            assertThat(offers.get(1L).map(Offer::delta)).contains(isMySql() ? 9 : 5);
+            assertThat(log.with("reads the new value of an earlier one"))
+                    .hasSize(isMySql() ? 1 : 0);
+        }
+    }
+
+    private boolean isMySql() {
+        return dialect == Dialect.MARIADB || dialect == Dialect.MYSQL;
+    }
+
+    @Test
     void aDiscountAndASubtractionBehindALockNeedNoFilter() {
         set(OFFER.PRICE, OFFER.PRICE.minus(OFFER.PRICE.mul(new BigDecimal("0.15")))).execute();
         database.transaction(
@@ -186,6 +243,16 @@ abstract class ComputedValuesContract {
                     .set(OFFER.CONTACT, excluded(OFFER.CONTACT))
                     .execute();
             assertThat(offers.get(1L).map(Offer::units)).contains(8);
+            insert(1, val(1))
+                    .onConflict(OFFER.ID)
+                    .doUpdate()
+                    .set(OFFER.UNITS, OFFER.UNITS.minus(7))
+                    .set(OFFER.DELTA, OFFER.DELTA.plus(7))
+                    .where(OFFER.UNITS.gt(7))
+                    .execute();
+            assertThat(offers.get(1L).orElseThrow())
+                    .extracting(Offer::units, Offer::delta)
+                    .containsExactly(1, 0);
         }
     }
 

@@ -61,13 +61,15 @@ class ForeignStagesTest {
                         "own.thenCompose(_ -> cached).handle((it, _) -> read(it));",
                         "allOf(own, cached).thenRun(() -> read(1));",
                         "cached.thenApply(audit::note);",
+                        "cached.thenApply(_ -> Users.me());",
+                        "Runnable later = () -> read(1); cached.thenRun(later);",
                         "cached.thenApply(store::load);",
                         "cached.thenCompose(it -> supplyAsync(() -> it, Parallel.executor()));",
                         "own.orTimeout(1, TimeUnit.DAYS).thenApply(this::read);",
                         "again(1).thenApply(this::read);",
                         "database.transaction(() -> own.thenApply(this::read).join());");
 
-        assertThat(problems).hasSize(12).allMatch(it -> it.matches("ERROR .* another user: .*"));
+        assertThat(problems).hasSize(14).allMatch(it -> it.matches("ERROR .* another user: .*"));
         assertThat(problems.getFirst()).contains("thenApplyAsync(..., Parallel.executor())");
     }
 
@@ -122,6 +124,9 @@ class ForeignStagesTest {
                 Map.of(
                         "desk.Desk",
                         DESK.formatted(String.join("\n", lines)),
+                        "desk.Users",
+                        "class Users { static Object me() { return io.doudou.call.Caller.current();"
+                                + " } }",
                         "desk.Prices",
                         PRICES);
         return Sources.compile(false, files, "-Adoudou.defaults=" + defaults).problems();

@@ -9,6 +9,7 @@ import io.doudou.generator.model.Place;
 import io.doudou.generator.model.Service;
 import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
+import io.doudou.generator.model.Verb;
 import io.doudou.release.StricterRule;
 
 import java.util.ArrayDeque;
@@ -48,7 +49,7 @@ final class MergePatchCode {
                             .noneMatch(type -> type.contains("merge-patch"))
                     && parameter.use().value().type() instanceof Type.RecordRef body) {
                 service.record(body).components().stream()
-                        .filter(MergePatchCode::isChange)
+                        .filter(it -> isChange(it) || method.verb() == Verb.PATCH)
                         .forEach(it -> checks.add(it.use(), List.of(spellings(it))));
             }
         }
