@@ -115,11 +115,10 @@ final class Deploy implements Callable<Integer> {
         guard.check(deployment.home(), service.kubectl(), options.service(deployment.home()));
         if (dryRun) {
             service.showDifference(request);
-            deployment.retiredKeys().ifPresent(RetiredKeys::show);
         } else {
             service.deploy(request, context.ticker(), Duration.ofSeconds(timeoutSeconds));
-            deployment.retiredKeys().ifPresent(RetiredKeys::withdraw);
         }
+        deployment.retiredKeys().ifPresent(RetiredKeys::show);
     }
 
     private void announce(DeployedService service) {

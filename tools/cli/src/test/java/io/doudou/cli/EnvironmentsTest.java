@@ -28,6 +28,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /** Clones of several commits deploy single services into the environments of a real API server. */
@@ -261,7 +262,7 @@ class EnvironmentsTest {
     }
 
     @Test
-    void theKeyOfARetiredServiceIsNamedWhileItIsAcceptedAndThenDeleted() throws IOException {
+    void theKeyOfARetiredServiceIsNamedWhileItIsAcceptedAndUntilItIsDeleted() throws IOException {
         var without = early.copyTo(folder.resolve("retired"));
         without.retireDesk();
         var place = new DepotNamespace(cluster, kubelet, "retired", "prod");
@@ -271,7 +272,7 @@ class EnvironmentsTest {
         assertThat(place.succeeds(without, "gateway", "deploy"))
                 .as("a checkout that lacks a living service")
                 .contains("desk keeps running")
-                .doesNotContain("Deleted the key");
+                .doesNotContain("delete it with");
         place.verify();
         assertThat(place.kubectl("get secret -o name")).contains("private.desk", "public.desk");
 
@@ -282,7 +283,14 @@ class EnvironmentsTest {
         without.succeeds("prod", "", "svc render");
         place.apply(without, "stock");
         assertThat(place.succeeds(without, "stock", "secrets")).contains("keeps the key of desk");
-        assertThat(place.succeeds(without, "", "deploy")).contains("Deleted the key of desk");
+        var deletion =
+                Pattern.compile("key of desk, .*delete it with: (.*)")
+                        .matcher(place.succeeds(without, "", "deploy"));
+        assertThat(deletion.find()).isTrue();
+        for (var command : deletion.group(1).split(" && ")) {
+            place.kubectl(
+                    command.replaceFirst("kubectl --context \\S+ -n \\S+ ", "").replace("'", ""));
+        }
         assertThat(place.kubectl("get secret -o name")).doesNotContain("desk");
         assertThat(place.succeeds(without, "gateway", "deploy")).doesNotContain("key of desk");
 

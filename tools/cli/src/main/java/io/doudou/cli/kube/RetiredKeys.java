@@ -6,7 +6,6 @@ import io.doudou.wiring.SystemKeys;
 import io.doudou.wiring.SystemModel;
 import io.doudou.wiring.Wiring;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,8 +17,6 @@ import java.util.stream.Stream;
  * be old, so only the cluster can tell that one is no longer used.
  */
 public record RetiredKeys(SystemModel model, Kubectl kubectl, Terminal terminal) {
-
-    private static final Duration REMOVAL_TIMEOUT = Duration.ofMinutes(1);
 
     /** The names of the programs with such an identity among these entries of the keys. */
     public static Set<String> among(Set<String> entries, SystemModel model) {
@@ -35,32 +32,31 @@ public record RetiredKeys(SystemModel model, Kubectl kubectl, Terminal terminal)
         return names;
     }
 
-    /** Deletes those that no pod reads, and warns of those that a service still accepts. */
-    public void withdraw() {
-        for (var member : unused()) {
-            // The entry goes last, so that the next deployment completes an interrupted one.
-            kubectl.delete(
-                    Stream.of(member.privateKey(), member.publicKeys())
-                            .map(it -> KubeObject.named("v1", "Secret", it))
-                            .toList(),
-                    REMOVAL_TIMEOUT);
-            var entry = SystemKeys.entryOf(member.program());
-            var rest =
-                    StoredKeys.read(member.allKeys(), kubectl)
-                            .without("data", entry)
-                            .without("data", KeyRotation.PENDING + entry);
-            kubectl.runChecked(kubectl.program("replace", "-f", "-"), rest.json().compact());
-            terminal.done("Deleted the key of %s, which no pod uses".formatted(member.program()));
-        }
-    }
-
-    /** Says what {@link #withdraw} would, and changes nothing. */
+    /**
+     * Names each, and deletes none: an earlier revision of a workload or a CronJob may read it, and
+     * a deployer may lack the right.
+     */
     public void show() {
         for (var member : unused()) {
             terminal.warning(
-                    "the cluster keeps the key of %s, which no pod uses, and a rollback would accept it again; doudou svc deploy deletes it"
-                            .formatted(member.program()));
+                    "the cluster keeps the key of %s, which no pod uses, and a rollback would accept it again; delete it with: %s"
+                            .formatted(member.program(), deletion(member)));
         }
+    }
+
+    /** The entry goes last, so that the warning stays until all is gone. */
+    private String deletion(SystemMember member) {
+        var target = kubectl.target();
+        var command = "kubectl --context %s -n %s".formatted(target.context(), target.namespace());
+        var entry = SystemKeys.entryOf(member.program());
+        return "%1$s delete secret --ignore-not-found %2$s %3$s && %1$s patch secret %4$s -p '{\"data\":{\"%5$s\":null,\"%6$s\":null}}'"
+                .formatted(
+                        command,
+                        member.privateKey(),
+                        member.publicKeys(),
+                        member.allKeys(),
+                        entry,
+                        KeyRotation.PENDING + entry);
     }
 
     private List<SystemMember> unused() {
