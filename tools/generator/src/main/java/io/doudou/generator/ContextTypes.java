@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.type.DeclaredType;
 import javax.lang.model.type.TypeMirror;
@@ -37,9 +38,16 @@ record ContextTypes(Elements elements) {
     /** Keeps the search out of the depths of libraries. */
     private static final int DEPTH_MAX = 5;
 
-    boolean needsContext(TypeElement type) {
+    /** Whether the class of a method does, or one that it is given. */
+    boolean needsContext(ExecutableElement method) {
+        if (!(method.getEnclosingElement() instanceof TypeElement owner)) {
+            return false;
+        }
         var seen = new HashSet<TypeElement>();
-        var level = Set.of(type);
+        var level = new HashSet<>(Set.of(owner));
+        for (var parameter : method.getParameters()) {
+            addTypes(parameter.asType(), level);
+        }
         for (int depth = 0; depth < DEPTH_MAX; depth++) {
             var next = new HashSet<TypeElement>();
             for (var each : level) {
@@ -63,10 +71,19 @@ record ContextTypes(Elements elements) {
                         .anyMatch(it -> CallScanner.has(it, "io.doudou.service.Topic"))
                 || (type.getKind() == ElementKind.INTERFACE
                         && type.getPermittedSubclasses().isEmpty()
-                        && sourceOf(type).isPresent())
+                        && isOfModule(type))
                 || (type.getKind() == ElementKind.CLASS
                         && !type.getNestingKind().isNested()
                         && sourceOf(type).filter(ContextTypes::asksForContext).isPresent());
+    }
+
+    /** An incremental build has some of the module's types only as class files. */
+    private boolean isOfModule(TypeElement type) {
+        var file = elements.getFileObjectOf(type);
+        return file != null
+                && (file.getKind() == JavaFileObject.Kind.SOURCE
+                        || ("file".equals(file.toUri().getScheme())
+                                && !type.getQualifiedName().toString().startsWith("io.doudou.")));
     }
 
     private Optional<JavaFileObject> sourceOf(TypeElement type) {
@@ -85,11 +102,15 @@ record ContextTypes(Elements elements) {
     private static void addParts(TypeElement type, Set<TypeElement> parts) {
         var held = new ArrayList<TypeMirror>(List.of(type.getSuperclass()));
         ElementFilter.fieldsIn(type.getEnclosedElements()).forEach(it -> held.add(it.asType()));
-        for (var each : held) {
-            if (each instanceof DeclaredType declared
-                    && declared.asElement() instanceof TypeElement part) {
-                parts.add(part);
-            }
+        held.forEach(it -> addTypes(it, parts));
+    }
+
+    /** With those of its elements, as in a list of steps. */
+    private static void addTypes(TypeMirror type, Set<TypeElement> types) {
+        if (type instanceof DeclaredType declared
+                && declared.asElement() instanceof TypeElement element) {
+            types.add(element);
+            declared.getTypeArguments().forEach(it -> addTypes(it, types));
         }
     }
 }

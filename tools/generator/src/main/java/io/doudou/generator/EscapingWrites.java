@@ -107,7 +107,7 @@ final class EscapingWrites extends CallScanner {
                 && method.getEnclosingElement() instanceof TypeElement type
                 && !nameOf(call).startsWith("io.doudou.data.")
                 && !has(type, "io.doudou.service.Service")
-                && types.needsContext(type);
+                && types.needsContext(method);
     }
 
     /** Such a task says that it does not belong to the transaction. */

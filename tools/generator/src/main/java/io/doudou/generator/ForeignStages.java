@@ -9,7 +9,6 @@ import java.util.regex.Pattern;
 
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.ExecutableElement;
-import javax.lang.model.element.TypeElement;
 
 /**
  * Reports a stage of a future that needs its caller, and may get another one. Without an executor,
@@ -78,7 +77,6 @@ final class ForeignStages extends CallScanner {
         return NEEDS_CONTEXT.matcher(nameOf(call)).matches()
                 || (trees.getElement(call) instanceof ExecutableElement method
                         && !isOfThisClass(method)
-                        && method.getEnclosingElement() instanceof TypeElement type
-                        && types.needsContext(type));
+                        && types.needsContext(method));
     }
 }

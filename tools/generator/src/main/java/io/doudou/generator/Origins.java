@@ -1,5 +1,6 @@
 package io.doudou.generator;
 
+import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.LambdaExpressionTree;
@@ -11,6 +12,7 @@ import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
+import com.sun.source.util.TreeScanner;
 
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,7 @@ import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.TypeElement;
 import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.ArrayType;
 import javax.lang.model.type.DeclaredType;
 
 /**
@@ -113,7 +116,13 @@ final class Origins {
                 .allMatch(this::isOwnFuture);
     }
 
+    /**
+     * An array of them counts too, as for {@code allOf}; it is never known to have only own ones.
+     */
     private boolean isFuture(TreePath value) {
+        if (scanner.trees.getTypeMirror(value) instanceof ArrayType) {
+            return true;
+        }
         return !(scanner.trees.getElement(value) instanceof TypeElement)
                 && scanner.trees.getTypeMirror(value) instanceof DeclaredType type
                 && OF_FUTURE.matcher(type.asElement() + ".").matches();
@@ -173,9 +182,23 @@ final class Origins {
         return declaration != null
                         && declaration.getLeaf() instanceof VariableTree tree
                         && contextOf(declaration).equals(contextOf(name))
+                        && !isReassigned(tree, declaration.getParentPath().getLeaf())
                 ? Optional.ofNullable(tree.getInitializer())
                         .map(it -> new TreePath(declaration, it))
                 : Optional.empty();
+    }
+
+    private static boolean isReassigned(VariableTree variable, Tree block) {
+        var assigned = new HashSet<String>();
+        new TreeScanner<@Nullable Void, @Nullable Void>() {
+            @Override
+            public @Nullable Void visitAssignment(
+                    AssignmentTree assignment, @Nullable Void unused) {
+                assigned.add(assignment.getVariable().toString());
+                return super.visitAssignment(assignment, null);
+            }
+        }.scan(block, null);
+        return assigned.contains(variable.getName().toString());
     }
 
     /** The innermost lambda around some code that gets a transaction, a caller or a tenant. */

@@ -6,6 +6,7 @@ import org.junit.jupiter.api.Test;
 
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** The compiler names a callback that could run for the user who completes a shared future. */
 class ForeignStagesTest {
@@ -24,11 +25,14 @@ class ForeignStagesTest {
                 abstract CompletionStage<Long> rate();
                 Audit audit;
                 Store store;
+                Pipe pipe;
+                Archive archive;
                 Parser parser;
 
                 static class Ledger { Database database; }
                 static class Audit { Ledger ledger; Object note(long id) { return id; } }
-                static class Parser { Parser next; String form; Object parse(long id) { return id; } }
+                static class Pipe { java.util.List<Store> steps; Object run(long id) { return id; } }
+                static class Parser { static Object load(Dao<?, Long> dao, long id) { return id; } Parser next; String form; Object parse(long id) { return id; } }
                 interface Store { Object load(long id); }
 
                 CompletableFuture<Long> load(long id) {
@@ -61,6 +65,11 @@ class ForeignStagesTest {
                         "own.thenCompose(_ -> cached).handle((it, _) -> read(it));",
                         "allOf(own, cached).thenRun(() -> read(1));",
                         "cached.thenApply(audit::note);",
+                        "allOf(new CompletableFuture<?>[] {cached}).thenRun(() -> read(1));",
+                        "var either = own; either = cached; either.thenApply(this::read);",
+                        "var dao = rooms(); cached.thenApply(it -> Parser.load(dao, it));",
+                        "cached.thenApply(pipe::run);",
+                        "cached.thenApply(archive::keep);",
                         "cached.thenApply(_ -> Users.me());",
                         "Runnable later = () -> read(1); cached.thenRun(later);",
                         "cached.thenApply(store::load);",
@@ -69,7 +78,7 @@ class ForeignStagesTest {
                         "again(1).thenApply(this::read);",
                         "database.transaction(() -> own.thenApply(this::read).join());");
 
-        assertThat(problems).hasSize(14).allMatch(it -> it.matches("ERROR .* another user: .*"));
+        assertThat(problems).hasSize(19).allMatch(it -> it.matches("ERROR .* another user: .*"));
         assertThat(problems.getFirst()).contains("thenApplyAsync(..., Parallel.executor())");
     }
 
@@ -121,14 +130,17 @@ class ForeignStagesTest {
 
     private static List<String> compile(String defaults, String... lines) {
         var files =
-                Map.of(
-                        "desk.Desk",
-                        DESK.formatted(String.join("\n", lines)),
-                        "desk.Users",
-                        "class Users { static Object me() { return io.doudou.call.Caller.current();"
-                                + " } }",
-                        "desk.Prices",
-                        PRICES);
+                new TreeMap<>(
+                        Map.of(
+                                "desk.Archive",
+                                "interface Archive { Object keep(long id); }",
+                                "desk.Desk",
+                                DESK.formatted(String.join("\n", lines)),
+                                "desk.Users",
+                                "class Users { static Object me() { return"
+                                        + " io.doudou.call.Caller.current(); } }",
+                                "desk.Prices",
+                                PRICES));
         return Sources.compile(false, files, "-Adoudou.defaults=" + defaults).problems();
     }
 }
