@@ -169,6 +169,23 @@ class DetachedTasksTest {
     }
 
     @Test
+    void aPoolOfStartupWarnsOfItsWritesOnceRequestsUseTheDatabase() {
+        open("0.7.0");
+
+        try (var log = new LogLines(Database.class)) {
+            run(write, pool);
+            within(REQUEST, () -> run(write, Parallel.on(pool)));
+            run(() -> Caller.PROGRAM.run(write), pool);
+            run(postings::countAll, pool);
+            assertThat(log.with("in a pool without a context")).isEmpty();
+
+            within(REQUEST, () -> database.transaction(() -> run(write, pool)));
+            assertThat(log.with("WARNING this write runs in a pool without a context")).hasSize(1);
+        }
+        assertThat(postings.countAll()).isEqualTo(4);
+    }
+
+    @Test
     void aPeriodicTaskWritesOnAnyThreadOfItsScheduler() {
         open("0.7.0");
         var written = new CompletableFuture<Boolean>();

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.lang.StackWalker.StackFrame;
 import java.util.concurrent.FutureTask;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.stream.Stream;
 
 /**
@@ -35,6 +36,8 @@ public final class DetachedTasks {
 
     private static final String TIMER_OF_FUTURES = "java.util.concurrent.DelayScheduler";
 
+    private static final String POOL = ThreadPoolExecutor.class.getName();
+
     private static final StackWalker STACK =
             StackWalker.getInstance(StackWalker.Option.SHOW_HIDDEN_FRAMES);
 
@@ -54,6 +57,18 @@ public final class DetachedTasks {
         return scope.requestId().isEmpty()
                 && !scope.caller().equals(Caller.PROGRAM)
                 && (IS_PASSED_ON.isBound() || (isOnThreadOfOthers() && !isOwnTask()));
+    }
+
+    /**
+     * Whether the current thread runs a task without a context, in a pool that has got its threads
+     * at startup. It may be one of a request, or the program's own.
+     */
+    public static boolean isInPoolOfStartup() {
+        return !Thread.currentThread().isVirtual()
+                && CallScope.current().requestId().isEmpty()
+                && !CallScope.current().caller().equals(Caller.PROGRAM)
+                && STACK.walk(frames -> frames.map(StackFrame::getClassName).anyMatch(POOL::equals))
+                && !isOwnTask();
     }
 
     /** Returns a task that is detached if the current thread, which submits it, may be. */

@@ -294,8 +294,8 @@ public enum StricterRule {
                     + " MariaDB, assignments read old values"),
     WORK_FOR_ALL_TENANTS(
             "0.7.0",
-            "at run time, in Tenant.ALL: a call that would see only one tenant, and groups that"
-                    + " would merge tenants; a lazy query of a view for another tenant"),
+            "at run time, in Tenant.ALL: a call that would see only one tenant, and a write, join"
+                    + " or group by a natural key; a lazy query of a view for another tenant"),
     UNREAD_BODIES(
             "0.7.0",
             "at run time: a body that a method would drop, and a merge patch that would empty"

@@ -162,7 +162,7 @@ record ComputedValues(Statements statements) implements VisitListener {
             } else if (!statements.checksComputedValues()) {
                 report(
                         statements,
-                        "the column %s %s, but a computed value that breaks this is stored: raise doudou.defaults, so that the statement checks it"
+                        "the column %s %s, and nothing checks the value that this statement computes: raise doudou.defaults, so that the database does"
                                 .formatted(column.name(), open.getFirst()));
             }
             // A guard repeats the value, which would shift the placeholders.

@@ -218,6 +218,7 @@ public final class Database implements Resource {
                                     rules.keptStatements()),
                             statements::reportRule,
                             new RecodedColumns(statements::reportRule),
+                            new KeysOfAllTenants(statements),
                             rules,
                             new AssignmentOrder(statements),
                             new ComputedValues(statements));

@@ -48,6 +48,7 @@ public final class Groups {
                                     new QueryColumn(0, key, key.getName()),
                                     QueryColumn.of(row.fields())));
         }
+        RecordMappers.checkGroups(row, key);
         return row.get(key);
     }
 

@@ -46,6 +46,17 @@ final class RecordMappers implements RecordMapperProvider, RecordMatcher {
         return ScopedValue.where(BY_NAME, true).call(() -> row.into(type));
     }
 
+    /**
+     * Checks that the rows of one group belong together, if the row is from a database of Doudou.
+     */
+    static void checkGroups(Record row, Field<?> key) {
+        var configuration = row.configuration();
+        if (configuration != null
+                && configuration.recordMapperProvider() instanceof RecordMappers own) {
+            new KeysOfAllTenants(own.database.statements()).checkGroups(key);
+        }
+    }
+
     @Override
     public <R extends Record, E> RecordMapper<R, E> provide(
             RecordType<R> rowType, Class<? extends E> type) {

@@ -27,6 +27,7 @@ final class Transactions {
     private final CurrentSession sessions;
     private final LostContext lostContext;
     private final DetachedWrites detachedWrites;
+    private final UnclearWrites unclearWrites;
     private final LazyResults lazyResults;
     private final Random jitter = new Random();
 
@@ -37,6 +38,7 @@ final class Transactions {
         this.lostContext = new LostContext(connections, isStrict);
         boolean needsContext = StricterRule.CONTEXT_OF_THREADS.binds(settings);
         this.detachedWrites = new DetachedWrites(connections, needsContext);
+        this.unclearWrites = new UnclearWrites(connections);
         this.lazyResults = new LazyResults(connections, needsContext);
         this.sessions =
                 new CurrentSession(
@@ -141,7 +143,10 @@ final class Transactions {
         if (isStarted && !(isDetached && detachedWrites.isStrict())) {
             return sessions.threads();
         }
-        return isDetached ? detachedWrites : null;
+        if (isDetached) {
+            return detachedWrites;
+        }
+        return unclearWrites.concernsCurrentThread() ? unclearWrites : null;
     }
 
     private StatementListener.Run refuseWriteOfTwin(StatementListener.Execution execution)

@@ -19,6 +19,7 @@ import io.doudou.call.Tenant;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
+import io.doudou.data.Groups;
 import io.doudou.data.StatementRefused;
 import io.doudou.data.outbox.Outbox;
 import io.doudou.data.schema.Tables;
@@ -99,6 +100,66 @@ abstract class AllTenantsContract {
                     assertThat(only(clients.selectGrouped(CLIENT.TARIFF_ID, List.of(1L))))
                             .hasSize(2);
                     assertThat(only(bills.selectGrouped(BILL.AMOUNT, List.of(10)))).hasSize(2);
+                });
+    }
+
+    @Test
+    void aWriteAJoinAndGroupsByAKeyOfEachTenantAreRefused() {
+        var jooq = database.jooq();
+        List<Runnable> mixing =
+                List.of(
+                        () -> bills.deleteWhere(BILL.METER.in(List.of("m1"))),
+                        () -> clients.deleteWhere(CLIENT.EMAIL.eq("a@b.c")),
+                        () ->
+                                meters.updating()
+                                        .set(METER.PRICE, 9)
+                                        .where(METER.CODE.eq("m1"))
+                                        .execute(),
+                        () ->
+                                jooq.fetchCount(
+                                        jooq.select(BILL.ID)
+                                                .from(BILL)
+                                                .join(METER)
+                                                .on(BILL.METER.eq(METER.CODE))),
+                        () ->
+                                jooq.select()
+                                        .from(METER)
+                                        .join(BILL)
+                                        .onKey()
+                                        .collect(Groups.by(METER.CODE, Bill.class)));
+
+        for (var call : mixing) {
+            assertThatThrownBy(() -> Tenant.ALL.run(call::run))
+                    .isInstanceOf(StatementRefused.class)
+                    .hasMessageContaining("unique only within a tenant");
+        }
+        assertThat(Tenant.ALL.call(bills::countAll)).isEqualTo(2);
+        var all = Tenant.ALL.call(() -> meters.selectAll());
+        assertThat(all).map(Meter::price).containsOnly(3);
+    }
+
+    @Test
+    void suchAKeyIsRightWithItsTenantInASearchAndWhereItIsMeant() {
+        var jooq = database.jooq();
+        var byCode = METER.CODE.eq("m1");
+        Tenant.ALL.run(
+                () -> {
+                    var bill = bills.selectAll().getFirst();
+                    var both = BILL.METER.eq(METER.CODE).and(BILL.ORG.eq(METER.ORG));
+                    assertThat(meters.select(byCode)).hasSize(2);
+                    assertThat(jooq.select().from(BILL).join(METER).onKey().fetch()).hasSize(2);
+                    assertThat(jooq.select().from(BILL).join(CLIENT).onKey().fetch()).hasSize(2);
+                    assertThat(jooq.select().from(BILL).join(METER).on(both).fetch()).hasSize(2);
+                    assertThat(
+                                    meters.updating()
+                                            .set(METER.PRICE, 4)
+                                            .where(byCode, METER.ORG.eq("acme"))
+                                            .execute())
+                            .isOne();
+                    assertThat(bills.deleteWhere(BILL.ID.eq(bill.id()).and(BILL.METER.eq("m1"))))
+                            .isOne();
+                    assertThat(bills.deleteWhere(BILL.TERM.lt(9))).isOne();
+                    assertThat(database.unchecked(() -> meters.deleteWhere(byCode))).isEqualTo(2);
                 });
     }
 
@@ -198,7 +259,8 @@ abstract class AllTenantsContract {
             assertThat(Tenant.ALL.call(stream::count)).isOne();
             assertThat(only(Tenant.ALL.call(() -> old.selectGrouped(BILL.METER, List.of("m1")))))
                     .hasSize(2);
-            assertThat(log.with(WARNING)).hasSize(2);
+            assertThat(Tenant.ALL.call(() -> old.deleteWhere(BILL.METER.eq("m1")))).isEqualTo(2);
+            assertThat(log.with(WARNING)).hasSize(3);
         }
     }
 

@@ -89,7 +89,7 @@ class DetoursTest {
         open(Dialect.H2);
         var notes = NoteDao.of(database);
         var own = ACME.call(() -> notes.insert(Note.of(2, "a", "own")));
-        var coded = NoteTable.NOTE.CODE.eq("a");
+        var coded = NoteTable.NOTE.CODE.startsWith("a");
 
         Tenant.ALL.run(
                 () -> {
