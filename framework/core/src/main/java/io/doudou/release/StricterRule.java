@@ -294,7 +294,7 @@ public enum StricterRule {
                     + " MariaDB, assignments read old values"),
     WORK_FOR_ALL_TENANTS(
             "0.7.0",
-            "at run time, in Tenant.ALL: a call that would see only one tenant, and a write, join"
+            "at run time, in Tenant.ALL: a call that would see only one tenant, and a filter, join"
                     + " or group by a natural key; a lazy query of a view for another tenant"),
     UNREAD_BODIES(
             "0.7.0",

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /**
  * Lets each assignment of a jOOQ update read the old values of its row, as SQL defines. MySQL and
@@ -71,9 +72,10 @@ record AssignmentOrder(Statements statements) implements VisitListener {
      * @param repeated the condition of an upsert, which jOOQ writes into each assignment
      */
     private Optional<Map<FieldOrRow, FieldOrRowOrSelect>> ordered(
-            Map<? extends FieldOrRow, ? extends FieldOrRowOrSelect> set,
+            Map<? extends FieldOrRow, ? extends FieldOrRowOrSelect> given,
             @Nullable Condition repeated,
             VisitContext visit) {
+        var set = withoutRows(given);
         if (set.size() < 2) {
             return Optional.empty();
         }
@@ -111,6 +113,23 @@ record AssignmentOrder(Statements statements) implements VisitListener {
                     null);
         }
         return Optional.of(ordered);
+    }
+
+    /** jOOQ writes the assignment of a row as one for each column. */
+    private static Map<FieldOrRow, FieldOrRowOrSelect> withoutRows(
+            Map<? extends FieldOrRow, ? extends FieldOrRowOrSelect> set) {
+        var single = new LinkedHashMap<FieldOrRow, FieldOrRowOrSelect>();
+        set.forEach(
+                (target, value) -> {
+                    if (target instanceof org.jooq.Row columns
+                            && value instanceof org.jooq.Row values) {
+                        IntStream.range(0, columns.size())
+                                .forEach(i -> single.put(columns.fields()[i], values.fields()[i]));
+                    } else {
+                        single.put(target, value);
+                    }
+                });
+        return single;
     }
 
     /** Keeps the order where it can, and leaves out the assignments of a cycle. */

@@ -70,7 +70,8 @@ record ComputedValues(Statements statements) implements VisitListener {
                         .anyMatch(Column::hasConstraints);
     }
 
-    private static void report(Statements statements, String problem) {
+    /** Refuses a statement, or warns of it with earlier defaults, unless the work is unchecked. */
+    static void report(Statements statements, String problem) {
         if (statements.connections().tenants().isUnchecked()) {
             return;
         }

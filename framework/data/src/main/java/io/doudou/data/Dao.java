@@ -213,7 +213,7 @@ public abstract class Dao<R, K> {
      */
     public final int updateWhere(Condition where, R values) {
         requireSingleRows("updateWhere", "updateColumnsWhere");
-        return byCondition().changes().update(where, values, sql.columns());
+        return byCondition().changes().update(checked(where), values, sql.columns());
     }
 
     /**
@@ -224,7 +224,7 @@ public abstract class Dao<R, K> {
     public final int updateColumnsWhere(
             Condition where, R values, Collection<? extends Field<?>> columns) {
         requireUnowned();
-        return byCondition().changes().update(where, values, updatable(columns));
+        return byCondition().changes().update(checked(where), values, updatable(columns));
     }
 
     /**
@@ -239,7 +239,7 @@ public abstract class Dao<R, K> {
         requireSingleRows("updatePresentWhere", "updateColumnsWhere");
         var present = updates.present(values);
         losses.skipped(values, present).forEach(losses::reportSkipped);
-        return byCondition().changes().update(where, values, present);
+        return byCondition().changes().update(checked(where), values, present);
     }
 
     /**
@@ -288,7 +288,9 @@ public abstract class Dao<R, K> {
      */
     public final int deleteWhere(Condition where) {
         requireUnowned();
-        return tree == null ? byCondition().changes().delete(where) : tree.deleteWhere(where);
+        return tree == null
+                ? byCondition().changes().delete(checked(where))
+                : tree.deleteWhere(checked(where));
     }
 
     /**
@@ -308,7 +310,7 @@ public abstract class Dao<R, K> {
 
     /** Whether any row matches the condition. */
     public final boolean exists(Condition where) {
-        return !byCondition().search().rows(where, 1, 0, _ -> true).isEmpty();
+        return !byCondition().search().rows(checked(where), 1, 0, _ -> true).isEmpty();
     }
 
     /** Returns all rows of the table. */
@@ -318,7 +320,7 @@ public abstract class Dao<R, K> {
 
     /** Returns all rows that match the condition. */
     public final List<R> select(Condition where, OrderField<?>... order) {
-        return byCondition().search().rows(where, order);
+        return byCondition().search().rows(checked(where), order);
     }
 
     /**
@@ -341,6 +343,7 @@ public abstract class Dao<R, K> {
         int index = index(column);
         if (sql.tenant() != null
                 && sql.currentTenant() == null
+                && !statements.connections().tenants().isUnchecked()
                 && table().isKeyWithinTenant(column)) {
             statements
                     .connections()
@@ -350,7 +353,7 @@ public abstract class Dao<R, K> {
                                     .formatted(sql.name(), column.getName()));
         }
         return new RowGroups<V, R>(
-                        some -> select(column.in(some), order),
+                        some -> byCondition().search().rows(column.in(some), order),
                         row -> ValueCells.of(this, row).get(index),
                         sql.columns().get(index))
                 .of(values);
@@ -365,7 +368,7 @@ public abstract class Dao<R, K> {
      */
     public final Source<R> stream(Condition where, OrderField<?>... order) {
         losses.checkStream();
-        return byCondition().search().stream(where, order);
+        return byCondition().search().stream(checked(where), order);
     }
 
     /** Counts all rows of the table. */
@@ -375,7 +378,7 @@ public abstract class Dao<R, K> {
 
     /** Counts the rows that match the condition. */
     public final long count(Condition where) {
-        return byCondition().search().count(where);
+        return byCondition().search().count(checked(where));
     }
 
     /**
@@ -386,7 +389,7 @@ public abstract class Dao<R, K> {
      *     services respond with 400
      */
     public final PageOf<R> page(Condition where, Page page, OrderField<?>... order) {
-        return byCondition().pages().page(where, page, order);
+        return byCondition().pages().page(checked(where), page, order);
     }
 
     /**
@@ -402,7 +405,7 @@ public abstract class Dao<R, K> {
 
     /** As {@link #page}, but returns up to {@code limit} rows after the first {@code offset}. */
     public final List<R> slice(Condition where, int limit, long offset, OrderField<?>... order) {
-        return byCondition().pages().slice(where, limit, offset, order);
+        return byCondition().pages().slice(checked(where), limit, offset, order);
     }
 
     /**
@@ -418,7 +421,11 @@ public abstract class Dao<R, K> {
      */
     public final CursorPage<R> pageAfter(
             Condition where, String cursor, int size, OrderField<?>... order) {
-        return byCondition().pages().after(where, cursor, size, order);
+        return byCondition().pages().after(checked(where), cursor, size, order);
+    }
+
+    private Condition checked(Condition where) {
+        return sql.tenant() == null ? where : new KeysOfAllTenants(statements).checked(where);
     }
 
     private ByCondition<R> byCondition() {

@@ -220,6 +220,7 @@ public final class Database implements Resource {
                             new RecodedColumns(statements::reportRule),
                             new KeysOfAllTenants(statements),
                             rules,
+                            new DialectTraps(statements),
                             new AssignmentOrder(statements),
                             new ComputedValues(statements));
             jooq = context;

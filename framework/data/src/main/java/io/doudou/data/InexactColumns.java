@@ -117,7 +117,16 @@ final class InexactColumns implements ExecuteListener {
                 : operands(field);
     }
 
-    private static boolean hasFraction(Field<?> field) {
+    /** Whether a column of whole numbers gets a division that nothing rounds. */
+    static boolean getsQuotient(Field<?> column, Field<?> value) {
+        return WHOLE.contains(PlainValues.type(column)) && divides(value);
+    }
+
+    private static boolean divides(Field<?> field) {
+        return field instanceof QOM.Div || operands(field).anyMatch(InexactColumns::divides);
+    }
+
+    static boolean hasFraction(Field<?> field) {
         return FRACTIONAL.contains(PlainValues.type(field))
                 || operands(field).anyMatch(InexactColumns::hasFraction);
     }

@@ -158,7 +158,7 @@ final class Statements {
         return checksComputedValues;
     }
 
-    /** Refuses or reports an update or a delete that has no filter, or an ambiguous one. */
+    /** Refuses or reports an update or a delete that has no filter. */
     void requireFilter(String table, @Nullable Condition where) {
         if (Conditions.isAbsent(where)) {
             var problem =
@@ -169,7 +169,6 @@ final class Statements {
             }
             reportRule(problem);
         }
-        new KeysOfAllTenants(this).checkFilter(where);
     }
 
     /** Refuses or reports a statement that would get past a rule or a converter of its table. */

@@ -25,6 +25,7 @@ import org.jooq.InsertValuesStep2;
 import org.jooq.Query;
 import org.jooq.Record;
 import org.jooq.impl.DSL;
+import org.jooq.impl.SQLDataType;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -107,6 +108,63 @@ abstract class ComputedValuesContract {
         assertThat(offer)
                 .extracting(Offer::spare, Offer::units, Offer::delta)
                 .containsExactly(0L, 8, 5);
+    }
+
+    @Test
+    void theColumnsOfARowReadOldValuesToo() {
+        jooq.update(OFFER)
+                .set(DSL.row(OFFER.UNITS, OFFER.DELTA), DSL.row(val(1), OFFER.UNITS))
+                .where(FIRST)
+                .execute();
+
+        assertThat(offers.get(1L).orElseThrow())
+                .extracting(Offer::units, Offer::delta)
+                .containsExactly(1, 5);
+    }
+
+    @Test
+    void aStatementThatMeansSomethingElseOnMySqlIsRefusedOnlyThere() {
+        List<Query> differing =
+                List.of(
+                        insert(1, val(1)).onConflictDoNothing(),
+                        insert(1, val(1))
+                                .onConflict(OFFER.ID)
+                                .doUpdate()
+                                .set(OFFER.DELTA, 1)
+                                .where(OFFER.UNITS.gt(9)),
+                        set(OFFER.DELTA, OFFER.UNITS.div(2).plus(1)));
+
+        for (var query : differing) {
+            if (isMySql()) {
+                assertRefused(query, "on this database");
+            } else {
+                query.execute();
+            }
+        }
+        assertThat(offers.get(1L).map(Offer::delta)).contains(isMySql() ? PEN.delta() : 3);
+    }
+
+    @Test
+    void aCastKeepsItsFractionOrIsRefused() {
+        var cast = set(OFFER.PRICE, OFFER.PRICE.mul(new BigDecimal("0.75")).cast(BigDecimal.class));
+
+        if (isMySql() || dialect == Dialect.H2) {
+            assertRefused(cast, "cast(DECIMAL(19, 4))");
+        } else {
+            cast.execute();
+            assertThat(offers.get(1L).map(Offer::price)).contains(new BigDecimal("7.50"));
+        }
+    }
+
+    @Test
+    void aRoundedQuotientAndCastsThatKeepTheirValueAreRight() {
+        set(OFFER.DELTA, DSL.floor(OFFER.UNITS.div(2))).execute();
+        set(OFFER.PRICE, OFFER.UNITS.cast(BigDecimal.class)).execute();
+        set(OFFER.PRICE, OFFER.PRICE.div(2).cast(SQLDataType.DECIMAL(10, 2))).execute();
+
+        assertThat(offers.get(1L).orElseThrow())
+                .extracting(Offer::delta, Offer::price)
+                .containsExactly(2, new BigDecimal("2.50"));
     }
 
     @Test
@@ -227,7 +285,10 @@ abstract class ComputedValuesContract {
     @Test
     void insertsAndUpsertsAreCheckedToo() {
         assertBroken(insert(2, val(1).minus(1)), "more than 0");
-        assertBroken(insert(2, val(1).minus(1)).onDuplicateKeyIgnore(), "more than 0");
+        database.unchecked(
+                () ->
+                        assertBroken(
+                                insert(2, val(1).minus(1)).onDuplicateKeyIgnore(), "more than 0"));
         // jOOQ's upsert needs MySQL 8.0.19.
         if (dialect != Dialect.MYSQL) {
             assertBroken(
@@ -243,13 +304,14 @@ abstract class ComputedValuesContract {
                     .set(OFFER.CONTACT, excluded(OFFER.CONTACT))
                     .execute();
             assertThat(offers.get(1L).map(Offer::units)).contains(8);
-            insert(1, val(1))
-                    .onConflict(OFFER.ID)
-                    .doUpdate()
-                    .set(OFFER.UNITS, OFFER.UNITS.minus(7))
-                    .set(OFFER.DELTA, OFFER.DELTA.plus(7))
-                    .where(OFFER.UNITS.gt(7))
-                    .execute();
+            var conditional =
+                    insert(1, val(1))
+                            .onConflict(OFFER.ID)
+                            .doUpdate()
+                            .set(OFFER.UNITS, OFFER.UNITS.minus(7))
+                            .set(OFFER.DELTA, OFFER.DELTA.plus(7))
+                            .where(OFFER.UNITS.gt(7));
+            database.unchecked(() -> conditional.execute());
             assertThat(offers.get(1L).orElseThrow())
                     .extracting(Offer::units, Offer::delta)
                     .containsExactly(1, 0);
@@ -266,8 +328,8 @@ abstract class ComputedValuesContract {
                                 .values(val(id + 1), more);
 
         two.apply(1).execute();
-        two.apply(2).onDuplicateKeyIgnore().execute();
-        two.apply(3).onConflictDoNothing().execute();
+        database.unchecked(() -> two.apply(2).onDuplicateKeyIgnore().execute());
+        database.unchecked(() -> two.apply(3).onConflictDoNothing().execute());
         two.apply(5).returning(SAVINGS.ID).execute();
         if (dialect != Dialect.MYSQL) {
             two.apply(4)

@@ -380,14 +380,16 @@ abstract class UpdateRulesContract {
                                 .values(row.apply(id))
                                 .execute(),
                 id ->
-                        jooq.insertInto(STOCK)
-                                .set(STOCK.ID, (long) id)
-                                .set(STOCK.UNITS, id)
-                                .set(STOCK.TAGS, first.tags())
-                                .set(STOCK.SIZES, first.sizes())
-                                .set(STOCK.VERSION, 0)
-                                .onDuplicateKeyIgnore()
-                                .execute(),
+                        database.unchecked(
+                                () ->
+                                        jooq.insertInto(STOCK)
+                                                .set(STOCK.ID, (long) id)
+                                                .set(STOCK.UNITS, id)
+                                                .set(STOCK.TAGS, first.tags())
+                                                .set(STOCK.SIZES, first.sizes())
+                                                .set(STOCK.VERSION, 0)
+                                                .onDuplicateKeyIgnore()
+                                                .execute()),
                 id ->
                         jooq.batch(jooq.insertInto(STOCK, columns).values(row.apply(0)))
                                 .bind(row.apply(id).toArray())

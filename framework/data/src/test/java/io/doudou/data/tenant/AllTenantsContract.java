@@ -109,6 +109,25 @@ abstract class AllTenantsContract {
         List<Runnable> mixing =
                 List.of(
                         () -> bills.deleteWhere(BILL.METER.in(List.of("m1"))),
+                        () -> bills.count(BILL.METER.eq("m1")),
+                        () -> clients.select(CLIENT.EMAIL.equalIgnoreCase("A@b.c")),
+                        () ->
+                                bills.deleteWhere(
+                                        BILL.AMOUNT.notIn(DSL.select(BILL.TERM).from(BILL))),
+                        () ->
+                                jooq.select(CLIENT.EMAIL, DSL.count())
+                                        .from(CLIENT)
+                                        .join(BILL)
+                                        .onKey()
+                                        .groupBy(CLIENT.EMAIL)
+                                        .fetch(),
+                        () ->
+                                jooq.select()
+                                        .from(BILL)
+                                        .join(METER)
+                                        .on(BILL.METER.eq(METER.CODE))
+                                        .where(METER.ORG.eq("acme"))
+                                        .fetch(),
                         () -> clients.deleteWhere(CLIENT.EMAIL.eq("a@b.c")),
                         () ->
                                 meters.updating()
@@ -139,14 +158,29 @@ abstract class AllTenantsContract {
     }
 
     @Test
-    void suchAKeyIsRightWithItsTenantInASearchAndWhereItIsMeant() {
+    void suchAKeyIsRightWithItsTenantAndWhereItIsMeant() {
         var jooq = database.jooq();
         var byCode = METER.CODE.eq("m1");
         Tenant.ALL.run(
                 () -> {
                     var bill = bills.selectAll().getFirst();
                     var both = BILL.METER.eq(METER.CODE).and(BILL.ORG.eq(METER.ORG));
-                    assertThat(meters.select(byCode)).hasSize(2);
+                    assertThat(database.unchecked(() -> meters.select(byCode))).hasSize(2);
+                    assertThat(bills.count(BILL.CLIENT_ID.eq(bill.clientId()).and(BILL.TERM.eq(1))))
+                            .isOne();
+                    assertThat(
+                                    jooq.selectCount()
+                                            .from(METER)
+                                            .groupBy(METER.ORG, METER.CODE)
+                                            .fetch())
+                            .hasSize(2);
+                    assertThat(
+                                    jooq.selectCount()
+                                            .from(METER)
+                                            .where(METER.ORG.eq("acme"))
+                                            .groupBy(METER.CODE)
+                                            .fetch())
+                            .hasSize(1);
                     assertThat(jooq.select().from(BILL).join(METER).onKey().fetch()).hasSize(2);
                     assertThat(jooq.select().from(BILL).join(CLIENT).onKey().fetch()).hasSize(2);
                     assertThat(jooq.select().from(BILL).join(METER).on(both).fetch()).hasSize(2);

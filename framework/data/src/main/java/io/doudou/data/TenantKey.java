@@ -1,0 +1,43 @@
+package io.doudou.data;
+
+import org.jooq.Field;
+import org.jooq.Key;
+import org.jooq.TableField;
+
+import java.util.Optional;
+
+/** A column of a table with tenants, and what its value says of a row's tenant. */
+record TenantKey(RecordTable<?> table, Field<?> field) {
+
+    /** Empty unless this part of a statement is such a column. */
+    static Optional<TenantKey> of(Object part) {
+        return part instanceof TableField<?, ?> field
+                        && field.getTable() instanceof RecordTable<?> table
+                        && table.tenant() != null
+                ? table.declaration(field).map(_ -> new TenantKey(table, field))
+                : Optional.empty();
+    }
+
+    /** Whether each tenant may have a row of its own under one value. */
+    boolean isAmbiguous() {
+        return table.isKeyWithinTenant(field);
+    }
+
+    /** Whether one value leaves only the rows of one tenant. */
+    boolean decidesTenant(TenantTables tables) {
+        return table.declaration(field).orElseThrow().is(Column.Trait.TENANT)
+                || table.getKeys().stream().anyMatch(this::isWholeOf)
+                || table.getReferences().stream()
+                        .filter(this::isWholeOf)
+                        .anyMatch(it -> tables.hasTenants(it.getKey().getTable().getName()));
+    }
+
+    boolean isBeside(TenantKey other) {
+        return table.getName().equals(other.table.getName());
+    }
+
+    private boolean isWholeOf(Key<?> key) {
+        return key.getFields().size() == 1
+                && key.getFields().getFirst().getName().equals(field.getName());
+    }
+}
