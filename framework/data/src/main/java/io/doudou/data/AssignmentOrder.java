@@ -105,7 +105,7 @@ record AssignmentOrder(Statements statements) implements VisitListener {
                         + " the values in Java",
                     null);
         }
-        if (UpdateRules.batched(visit) != null) {
+        if (Visits.batched(visit) != null) {
             throw new StatementRefused(
                     "on MySQL and MariaDB, an assignment of this batch would read the new value of"
                         + " an earlier one: write it first, or pass a list of statements to batch,"

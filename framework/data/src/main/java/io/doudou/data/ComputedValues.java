@@ -36,15 +36,12 @@ record ComputedValues(Statements statements) implements VisitListener {
         }
         switch (visit.queryPart()) {
             case QOM.Update<?> update ->
-                    new Write(statements, update.$table(), UpdateRules.batched(visit) != null)
+                    new Write(statements, update.$table(), Visits.batched(visit) != null)
                             .guarded(update.$set())
                             .ifPresent(set -> visit.queryPart(update.$set(set)));
             case QOM.Insert<?> insert when isConstrained(insert.$into()) ->
                     visit.queryPart(
-                            new Write(
-                                            statements,
-                                            insert.$into(),
-                                            UpdateRules.batched(visit) != null)
+                            new Write(statements, insert.$into(), Visits.batched(visit) != null)
                                     .guarded(insert));
             default -> {}
         }
@@ -55,9 +52,8 @@ record ComputedValues(Statements statements) implements VisitListener {
     public void visitEnd(VisitContext visit) {
         if (visit.queryPart() instanceof QOM.Merge<?> merge
                 && isConstrained(merge.$into())
-                && !UpdateRules.isEmulation(visit)) {
-            report(
-                    statements,
+                && !Visits.isEmulation(visit)) {
+            statements.reportComputed(
                     "a merge into %s would skip its constraints: use update or onDuplicateKeyUpdate(), or keep them yourself, in database.unchecked(() -> ...)"
                             .formatted(merge.$into().getName()));
         }
@@ -68,20 +64,6 @@ record ComputedValues(Statements statements) implements VisitListener {
                 && own.fieldStream()
                         .flatMap(it -> own.declaration(it).stream())
                         .anyMatch(Column::hasConstraints);
-    }
-
-    /** Refuses a statement, or warns of it with earlier defaults, unless the work is unchecked. */
-    static void report(Statements statements, String problem) {
-        if (statements.connections().tenants().isUnchecked()) {
-            return;
-        }
-        if (statements.checksComputedValues()) {
-            throw new StatementRefused(problem, null);
-        }
-        statements
-                .connections()
-                .callSiteWarnings()
-                .warn(problem + " (an error from doudou.defaults 0.7.0 on)");
     }
 
     /**
@@ -161,8 +143,7 @@ record ComputedValues(Statements statements) implements VisitListener {
                         "a batch with bind(...)",
                         "pass a list of statements to batch, in a transaction");
             } else if (!statements.checksComputedValues()) {
-                report(
-                        statements,
+                statements.reportComputed(
                         "the column %s %s, and nothing checks the value that this statement computes: raise doudou.defaults, so that the database does"
                                 .formatted(column.name(), open.getFirst()));
             }
@@ -226,8 +207,7 @@ record ComputedValues(Statements statements) implements VisitListener {
         }
 
         private void refuse(SqlRules column, String rule, String unchecked, String remedy) {
-            report(
-                    statements,
+            statements.reportComputed(
                     "the column %s %s, and the database cannot check %s: %s, or keep the constraint yourself, in database.unchecked(() -> ...)"
                             .formatted(
                                     column.name(),

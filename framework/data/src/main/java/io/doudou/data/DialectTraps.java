@@ -64,8 +64,7 @@ record DialectTraps(Statements statements) implements VisitListener {
     }
 
     private void report(String problem) {
-        ComputedValues.report(
-                statements,
+        statements.reportComputed(
                 "on this database, "
                         + problem
                         + "; if it is meant, use database.unchecked(() -> ...)");

@@ -158,6 +158,19 @@ final class Statements {
         return checksComputedValues;
     }
 
+    /** Refuses a statement, or warns of it with earlier defaults, unless the work is unchecked. */
+    void reportComputed(String problem) {
+        if (connections().tenants().isUnchecked()) {
+            return;
+        }
+        if (checksComputedValues()) {
+            throw new StatementRefused(problem, null);
+        }
+        connections()
+                .callSiteWarnings()
+                .warn(problem + " (an error from doudou.defaults 0.7.0 on)");
+    }
+
     /** Refuses or reports an update or a delete that has no filter. */
     void requireFilter(String table, @Nullable Condition where) {
         if (Conditions.isAbsent(where)) {

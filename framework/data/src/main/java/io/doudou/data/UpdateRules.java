@@ -3,7 +3,6 @@ package io.doudou.data;
 import io.doudou.data.Column.Trait;
 
 import org.jooq.Condition;
-import org.jooq.ExecuteContext.BatchMode;
 import org.jooq.ExecuteListener;
 import org.jooq.Field;
 import org.jooq.FieldOrRow;
@@ -53,7 +52,7 @@ record UpdateRules(Statements statements) implements VisitListener {
                 completed(insert.$into(), withoutResetVersion(insert), visit)
                         .ifPresent(set -> visit.queryPart(stamped.orElse(insert).$updateSet(set)));
             }
-            case QOM.Delete<?> delete when !isEmulation(visit) -> {
+            case QOM.Delete<?> delete when !Visits.isEmulation(visit) -> {
                 requireFilter(delete.$from(), delete.$where());
                 requireUnowned(delete.$from());
             }
@@ -65,7 +64,7 @@ record UpdateRules(Statements statements) implements VisitListener {
     @Override
     public void visitEnd(VisitContext visit) {
         if (visit.queryPart() instanceof QOM.Merge<?> merge
-                && !isEmulation(visit)
+                && !Visits.isEmulation(visit)
                 && merge.$into() instanceof RecordTable<?> table
                 && (automatic(table).findAny().isPresent()
                         || stamps(table).findAny().isPresent())) {
@@ -139,7 +138,7 @@ record UpdateRules(Statements statements) implements VisitListener {
 
     /** The insert with the version and audit columns that it leaves out; empty if it has all. */
     private Optional<QOM.Insert<?>> stamped(QOM.Insert<?> insert, VisitContext visit) {
-        if (batched(visit) == null) {
+        if (Visits.batched(visit) == null) {
             for (var each : Assignment.of(insert)) {
                 each.parameters().forEach(value -> check(insert.$into(), each, value));
             }
@@ -219,11 +218,6 @@ record UpdateRules(Statements statements) implements VisitListener {
                 .toList();
     }
 
-    static boolean isEmulation(VisitContext visit) {
-        return Stream.of(visit.queryParts())
-                .anyMatch(it -> it instanceof QOM.Truncate || it instanceof QOM.Insert);
-    }
-
     /** A join, and a table with a {@code where} of its own, choose their rows themselves. */
     private void requireFilter(@Nullable Table<?> table, @Nullable Condition where) {
         if (table != null
@@ -239,7 +233,7 @@ record UpdateRules(Statements statements) implements VisitListener {
             Map<? extends FieldOrRow, ? extends FieldOrRowOrSelect> set,
             VisitContext visit) {
         var given = Assignment.of(set);
-        if (batched(visit) == null) {
+        if (Visits.batched(visit) == null) {
             given.forEach(each -> each.parameters().forEach(value -> check(table, each, value)));
         }
         var missing = missing(table, given);
@@ -306,17 +300,9 @@ record UpdateRules(Statements statements) implements VisitListener {
                         each.field());
     }
 
-    /** The statement of a batch whose values come later; its own are only placeholders. */
-    static @Nullable Query batched(VisitContext visit) {
-        var execution = visit.context().executeContext();
-        return execution != null && execution.batchMode() == BatchMode.SINGLE
-                ? execution.batchQueries()[0]
-                : null;
-    }
-
     private void checkBatchValue(VisitContext visit) {
         if (visit.queryPart() instanceof Param<?> value) {
-            switch (batched(visit)) {
+            switch (Visits.batched(visit)) {
                 case QOM.Update<?> update ->
                         checkBatchValue(
                                 value,
