@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -238,6 +239,25 @@ class DetachedTasksTest {
     }
 
     @Test
+    void aPeriodicTaskMayWriteThroughParallel() {
+        open("0.7.0");
+        var written = new CompletableFuture<Boolean>();
+        Runnable task =
+                () ->
+                        written.complete(
+                                runAsync(write, Parallel.executor())
+                                        .handle((_, failure) -> failure == null)
+                                        .join());
+
+        try (var timer = Executors.newSingleThreadScheduledExecutor()) {
+            var _ = REQUEST.call(() -> timer.scheduleAtFixedRate(task, 0, 1, TimeUnit.DAYS));
+
+            assertThat(Bounded.joined(written)).isTrue();
+        }
+        assertThat(postings.countAll()).isOne();
+    }
+
+    @Test
     void aTransactionThatReturnsAStreamIsRolledBack() {
         open("0.7.0");
 
@@ -258,6 +278,9 @@ class DetachedTasksTest {
                                                         .map(postings::insert)
                                                         .iterator()))
                 .hasMessageContaining("Iterator");
+        var optional = Optional.of(Stream.of(new Posting(9, 0)).map(postings::insert));
+        assertThatThrownBy(() -> database.transaction(() -> optional))
+                .hasMessageContaining("toList()");
         assertThat(postings.countAll()).isZero();
     }
 

@@ -1,10 +1,12 @@
 package io.doudou.call;
 
+import io.doudou.release.StricterRule;
 import io.doudou.work.Cancellation;
 import io.doudou.work.Handover;
 import io.doudou.work.Work;
 
 import java.lang.System.Logger.Level;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ForkJoinTask;
@@ -24,30 +26,26 @@ final class ContextExecutor implements Executor {
                     + " runs: create it where you add the stage, as in thenApplyAsync(f,"
                     + " Parallel.executor()) or thenApplyAsync(f, Parallel.on(pool))";
 
-    private static final int FRAMES_MAX = 10;
-
     private final Executor threads;
-    private final Work ofCreator = ofCreator();
+    private final ClassDefaults defaults;
+    private final Work ofCreator;
+    private final boolean isStaticOfEarlierDefaults;
     private volatile boolean isShared;
     private volatile boolean hasHadStage;
-
-    ContextExecutor(Executor threads) {
-        this.threads = threads;
-    }
+    private volatile boolean hasWarned;
 
     /** A static field belongs to no request, although the first one initializes its class. */
-    private static Work ofCreator() {
+    ContextExecutor(Executor threads, ClassDefaults defaults) {
+        this.threads = threads;
+        this.defaults = defaults;
         var work = Work.handOverCurrent(Handover.TASK);
-        return work.isEmpty() || isInitializingClass() ? Work.NONE : work;
+        var owner = work.isEmpty() ? Optional.<Class<?>>empty() : ExecutorFrames.initializing();
+        this.ofCreator = owner.isPresent() ? Work.NONE : work;
+        this.isStaticOfEarlierDefaults = owner.isPresent() && !isStrict(owner.get());
     }
 
-    private static boolean isInitializingClass() {
-        return StackWalker.getInstance()
-                .walk(
-                        frames ->
-                                frames.limit(FRAMES_MAX)
-                                        .anyMatch(
-                                                frame -> frame.getMethodName().equals("<clinit>")));
+    private boolean isStrict(Class<?> user) {
+        return StricterRule.CONTEXT_OF_THREADS.binds(defaults.get(user));
     }
 
     @Override
@@ -67,17 +65,34 @@ final class ContextExecutor implements Executor {
     }
 
     private Work ofStage() {
+        var stranger =
+                isOfAnotherUser() ? ExecutorFrames.addingStage() : Optional.<Class<?>>empty();
+        if (isStaticOfEarlierDefaults && !isShared) {
+            return tolerated(stranger.isPresent());
+        }
         // One stage may follow another tenant's future; more show a loop, or a field.
-        if ((hasHadStage && isOfAnotherTenant()) || (isOfAnotherUser() && isAddingStage())) {
+        if ((hasHadStage && isOfAnotherTenant()) || stranger.filter(this::isStrict).isPresent()) {
             isShared = true;
         }
         hasHadStage = true;
         if (!isShared && (!ofCreator.isEmpty() || Work.current().isEmpty())) {
-            return ofCreator;
+            return stranger.isPresent() ? tolerated(true) : ofCreator;
         }
         // The exception goes into a future, which the program may never read.
         System.getLogger(Parallel.class.getName()).log(Level.ERROR, "refused: " + UNKNOWN_OWNER);
         throw new RejectedExecutionException(UNKNOWN_OWNER);
+    }
+
+    /** A stage that earlier defaults allow gets the context of its own user, or none. */
+    private Work tolerated(boolean isAddedNow) {
+        if (!hasWarned) {
+            hasWarned = true;
+            System.getLogger(Parallel.class.getName())
+                    .log(
+                            Level.WARNING,
+                            UNKNOWN_OWNER + " (an error from doudou.defaults 0.7.0 on)");
+        }
+        return isAddedNow ? Work.handOverCurrent(Handover.TASK) : Work.NONE;
     }
 
     private boolean isOfAnotherTenant() {
@@ -90,18 +105,6 @@ final class ContextExecutor implements Executor {
         return isOfAnotherTenant()
                 || (caller.isKnown()
                         && !ofCreator.call(() -> CallScope.current().caller().equals(caller)));
-    }
-
-    /** Whether the future was complete, so that the code which adds the stage also submits it. */
-    private static boolean isAddingStage() {
-        var future = CompletableFuture.class.getName();
-        return StackWalker.getInstance()
-                .walk(
-                        frames ->
-                                frames.dropWhile(frame -> !frame.getClassName().startsWith(future))
-                                        .takeWhile(frame -> frame.getClassName().startsWith(future))
-                                        .anyMatch(
-                                                frame -> frame.getMethodName().endsWith("Async")));
     }
 
     private Work ofSubmitter() {

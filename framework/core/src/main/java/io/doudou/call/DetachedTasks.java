@@ -73,7 +73,7 @@ public final class DetachedTasks {
 
     /** Returns a task that is detached if the current thread, which submits it, may be. */
     static Runnable passOn(Runnable task) {
-        return IS_PASSED_ON.isBound() || isOnThreadOfOthers()
+        return IS_PASSED_ON.isBound() || (isOnThreadOfOthers() && !isPeriodicTask())
                 ? () -> ScopedValue.where(IS_PASSED_ON, true).run(task)
                 : task;
     }
@@ -105,8 +105,11 @@ public final class DetachedTasks {
                         .map(StackFrame::getClassName)
                         .filter(name -> !isOfJdk(name))
                         .findFirst();
-        return outermost.orElseThrow().startsWith("io.doudou.")
-                || frames.stream().anyMatch(DetachedTasks::isPeriodic);
+        return outermost.orElseThrow().startsWith("io.doudou.") || isPeriodicTask();
+    }
+
+    private static boolean isPeriodicTask() {
+        return STACK.walk(frames -> frames.anyMatch(DetachedTasks::isPeriodic));
     }
 
     private static boolean isPeriodic(StackFrame frame) {

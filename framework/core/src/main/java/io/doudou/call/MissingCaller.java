@@ -1,7 +1,5 @@
 package io.doudou.call;
 
-import io.doudou.release.ProjectDefaults;
-import io.doudou.release.ReleaseNumber;
 import io.doudou.release.StricterRule;
 import io.doudou.warning.WarnOnce;
 import io.doudou.work.Work;
@@ -10,7 +8,6 @@ import java.lang.StackWalker.StackFrame;
 import java.lang.System.Logger.Level;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /**
  * Reports code that asks for its caller on a thread without a context. It would take its user for
@@ -18,22 +15,13 @@ import java.util.function.Function;
  */
 final class MissingCaller {
 
-    static final MissingCaller OF_PROCESS = new MissingCaller(ProjectDefaults::ofProgramWith);
+    static final MissingCaller OF_PROCESS = new MissingCaller(ClassDefaults.OF_PROCESS);
 
     private final WarnOnce warned = new WarnOnce();
-    private final ClassValue<ReleaseNumber> defaults;
+    private final ClassDefaults defaults;
 
-    /**
-     * @param defaultsOf those of the program of a class
-     */
-    MissingCaller(Function<Class<?>, ReleaseNumber> defaultsOf) {
-        this.defaults =
-                new ClassValue<>() {
-                    @Override
-                    protected ReleaseNumber computeValue(Class<?> type) {
-                        return defaultsOf.apply(type);
-                    }
-                };
+    MissingCaller(ClassDefaults defaults) {
+        this.defaults = defaults;
     }
 
     /** A program starts on the main thread, and a pool of its own may do only its own work. */

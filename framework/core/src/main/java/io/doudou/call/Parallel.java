@@ -43,6 +43,6 @@ public final class Parallel {
 
     /** Returns an executor that runs its tasks on this one. */
     public static Executor on(Executor executor) {
-        return new ContextExecutor(executor);
+        return new ContextExecutor(executor, ClassDefaults.OF_PROCESS);
     }
 }

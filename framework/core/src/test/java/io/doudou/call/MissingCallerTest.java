@@ -56,7 +56,8 @@ class MissingCallerTest {
 
     @Test
     void earlierDefaultsOnlyWarn() throws Exception {
-        var missing = new MissingCaller(_ -> ReleaseNumber.of("0.5.0").orElseThrow());
+        var missing =
+                new MissingCaller(new ClassDefaults(_ -> ReleaseNumber.of("0.5.0").orElseThrow()));
 
         CompletableFuture.runAsync(missing::report, COMMON_POOL).get(1, TimeUnit.MINUTES);
 

@@ -8,6 +8,7 @@ import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.doudou.call.once.OnceScope;
 import io.doudou.fault.Fault;
+import io.doudou.release.ReleaseNumber;
 
 import org.junit.jupiter.api.Test;
 
@@ -119,6 +120,38 @@ class ParallelTest {
 
     private static final class Statics {
         static final Executor KEPT = Parallel.executor();
+    }
+
+    private static Executor ofLastRelease() {
+        return new ContextExecutor(
+                Runnable::run, new ClassDefaults(_ -> ReleaseNumber.of("0.6.0").orElseThrow()));
+    }
+
+    private static final class EarlierStatics {
+        static final Executor KEPT = ofLastRelease();
+    }
+
+    @Test
+    void withEarlierDefaultsTheStageOfAnotherUserRunsAsThatUser() throws Exception {
+        for (var kept :
+                List.of(ADA.call(() -> ofLastRelease()), ADA.call(() -> EarlierStatics.KEPT))) {
+            var stage =
+                    BOB.call(() -> completedFuture(1).thenApplyAsync(_ -> Caller.current(), kept));
+
+            assertThat(stage.get()).isEqualTo(BOB);
+        }
+    }
+
+    @Test
+    void withEarlierDefaultsAStaticExecutorRunsALaterStageAsNobody() throws Exception {
+        var kept = ADA.call(() -> EarlierStatics.KEPT);
+        var response = new CompletableFuture<Integer>();
+        var stage =
+                BOB.call(() -> response.thenApplyAsync(_ -> CallScope.current().caller(), kept));
+
+        ADA.run(() -> response.complete(1));
+
+        assertThat(stage.get()).isEqualTo(Caller.UNKNOWN);
     }
 
     @Test

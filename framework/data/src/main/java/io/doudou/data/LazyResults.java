@@ -3,6 +3,7 @@ package io.doudou.data;
 import org.jspecify.annotations.Nullable;
 
 import java.util.Iterator;
+import java.util.Optional;
 import java.util.stream.BaseStream;
 
 /**
@@ -18,7 +19,9 @@ record LazyResults(Connections connections, boolean isStrict) {
                 + " commit, outside of the transaction: read it inside, for example with toList()";
 
     <T extends @Nullable Object> T checked(T result) {
-        if (result instanceof BaseStream || result instanceof Iterator) {
+        if (result instanceof Optional<?> optional) {
+            optional.ifPresent(this::checked);
+        } else if (result instanceof BaseStream || result instanceof Iterator) {
             if (isStrict) {
                 if (result instanceof BaseStream<?, ?> stream) {
                     stream.close();
