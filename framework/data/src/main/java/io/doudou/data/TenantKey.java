@@ -25,11 +25,15 @@ record TenantKey(RecordTable<?> table, Field<?> field) {
 
     /** Whether one value leaves only the rows of one tenant. */
     boolean decidesTenant(TenantTables tables) {
-        return table.declaration(field).orElseThrow().is(Column.Trait.TENANT)
+        return isTenant()
                 || table.getKeys().stream().anyMatch(this::isWholeOf)
                 || table.getReferences().stream()
                         .filter(this::isWholeOf)
                         .anyMatch(it -> tables.hasTenants(it.getKey().getTable().getName()));
+    }
+
+    boolean isTenant() {
+        return table.declaration(field).orElseThrow().is(Column.Trait.TENANT);
     }
 
     boolean isBeside(TenantKey other) {

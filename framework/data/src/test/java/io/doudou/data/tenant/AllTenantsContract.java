@@ -197,6 +197,39 @@ abstract class AllTenantsContract {
                 });
     }
 
+    @Test
+    void aTenantCountsOnlyWhereItHoldsForEachRowOfTheKey() {
+        var byCode = METER.CODE.eq("m1");
+        var ofAcme = METER.ORG.eq("acme");
+        var ofBoth = METER.ORG.in("acme", "other");
+        var groups = database.jooq().selectCount().from(METER).where(ofBoth).groupBy(METER.CODE);
+        Tenant.ALL.run(
+                () -> {
+                    for (var mixing :
+                            List.of(
+                                    byCode.or(ofAcme),
+                                    byCode.and(ofAcme.or(METER.PRICE.gt(0))),
+                                    byCode.and(ofAcme.not()),
+                                    byCode.and(METER.ORG.notIn("acme")),
+                                    byCode.and(ofAcme).or(METER.CODE.eq("m2")),
+                                    METER.CODE.in("m1", "m2").and(ofBoth))) {
+                        assertThatThrownBy(() -> meters.count(mixing), mixing.toString())
+                                .hasMessageContaining("unique only within a tenant");
+                    }
+                    assertThatThrownBy(groups::fetch)
+                            .hasMessageContaining("unique only within a tenant");
+                    for (var right :
+                            List.of(
+                                    ofAcme.and(byCode.or(METER.CODE.eq("m2"))),
+                                    ofAcme.and(METER.CODE.in("m1", "m2")),
+                                    byCode.and(METER.ORG.in("acme", "third")),
+                                    byCode.and(ofAcme).not(),
+                                    byCode.and(ofAcme).or(byCode.and(METER.ORG.eq("third"))))) {
+                        assertThat(meters.count(right)).as(right.toString()).isOne();
+                    }
+                });
+    }
+
     private static <R> List<R> only(Map<?, List<R>> groups) {
         return groups.values().iterator().next();
     }
