@@ -122,6 +122,14 @@ final class InexactColumns implements ExecuteListener {
         return WHOLE.contains(PlainValues.type(column)) && divides(value);
     }
 
+    /** Whether a division of whole numbers is converted to a plain number with a fraction. */
+    static boolean hidesWholeQuotient(Field<?> converted, Field<?> operand) {
+        return FRACTIONAL.contains(converted.getType())
+                && !(converted.getBinding() instanceof WrappedBinding)
+                && divides(operand)
+                && isStoredWhole(operand);
+    }
+
     private static boolean divides(Field<?> field) {
         return field instanceof QOM.Div || operands(field).anyMatch(InexactColumns::divides);
     }

@@ -171,7 +171,14 @@ record UpdateRules(Statements statements) implements VisitListener {
         var columns = new ArrayList<Field<?>>(insert.$columns());
         missing.forEach(each -> columns.add(each.field()));
         var now = statements.now();
-        var added = missing.stream().<Field<?>>map(each -> each.first(now)).toList();
+        var added =
+                missing.stream()
+                        .<Field<?>>map(
+                                each ->
+                                        isMerged(insert)
+                                                ? DSL.cast(each.first(now), each.field())
+                                                : each.first(now))
+                        .toList();
         var rows =
                 insert.$values().stream()
                         .map(
@@ -181,6 +188,15 @@ record UpdateRules(Statements statements) implements VisitListener {
                                                         .toList()))
                         .toList();
         return insert.$columns(columns).$values(rows);
+    }
+
+    /** PostgreSQL would take the literals of such a merge for text. */
+    private boolean isMerged(QOM.Insert<?> insert) {
+        return statements.dialect() == Dialect.POSTGRES
+                && !insert.$updateSet().isEmpty()
+                && insert.$onConflict().isEmpty()
+                && insert.$into() instanceof RecordTable<?> table
+                && table.getKeys().size() > 1;
     }
 
     /** {@code setAllToExcluded()} would give an existing row the version of a new one. */

@@ -259,6 +259,22 @@ abstract class ComputedValuesContract {
     }
 
     @Test
+    void aDivisionOfWholeNumbersDoesNotPassForADecimal() {
+        var decimal = SQLDataType.DECIMAL(9, 2);
+        var half = OFFER.UNITS.div(2);
+        for (var mean : List.of(half.cast(decimal), half.coerce(BigDecimal.class))) {
+            assertThatThrownBy(set(OFFER.PRICE, mean)::execute)
+                    .isInstanceOf(StatementRefused.class)
+                    .hasMessageContaining("cast the first operand");
+        }
+
+        set(OFFER.PRICE, DSL.floor(half).cast(decimal)).execute();
+        assertThat(offers.get(1L).map(Offer::price)).contains(new BigDecimal("2.00"));
+        set(OFFER.PRICE, OFFER.UNITS.cast(decimal).div(2)).execute();
+        assertThat(offers.get(1L).map(Offer::price)).contains(new BigDecimal("2.50"));
+    }
+
+    @Test
     void aMessageOfTheProgramsOwnStaysThatOfABoundValue() {
         assertThatThrownBy(set(OFFER.SPARE, val(-1L))::execute)
                 .hasMessage("the column spare is sold out");

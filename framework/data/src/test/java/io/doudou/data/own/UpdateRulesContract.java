@@ -1,5 +1,6 @@
 package io.doudou.data.own;
 
+import static io.doudou.data.own.CouponTable.COUPON;
 import static io.doudou.data.own.StockTable.STOCK;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +10,7 @@ import static java.math.RoundingMode.HALF_UP;
 
 import io.doudou.call.Caller;
 import io.doudou.data.Conditions;
+import io.doudou.data.ConstraintViolated;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
@@ -23,6 +25,8 @@ import io.doudou.testkit.LogLines;
 
 import org.jooq.Condition;
 import org.jooq.DSLContext;
+import org.jooq.InsertSetMoreStep;
+import org.jooq.Record;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -150,6 +154,42 @@ abstract class UpdateRulesContract {
                                         .execute());
         // jOOQ's upsert needs MySQL 8.0.19.
         return dialect == Dialect.MYSQL ? all.subList(0, all.size() - 2) : all;
+    }
+
+    @Test
+    void anUpsertOfATableWithSeveralKeysFillsItsAuditColumns() {
+        Tables.update(database, Coupon.class);
+        // jOOQ's upsert needs MySQL 8.0.19.
+        if (dialect != Dialect.MYSQL) {
+            for (int i = 0; i < 2; i++) {
+                now = now.plusSeconds(1);
+                coupon("a").onDuplicateKeyUpdate().set(COUPON.USES, COUPON.USES.plus(1)).execute();
+
+                assertThat(CouponDao.of(database).selectAll())
+                        .singleElement()
+                        .extracting(Coupon::uses, Coupon::changedAt)
+                        .containsExactly(i + 1, now);
+            }
+        }
+    }
+
+    @Test
+    void anUpsertByOneKeyNeverUpdatesTheRowOfAnother() {
+        Tables.update(database, Coupon.class);
+        coupon("a").set(COUPON.SERIAL, 7L).execute();
+        var clash = coupon("b").set(COUPON.SERIAL, 7L).onConflict(COUPON.CODE).doUpdate();
+
+        assertThatThrownBy(clash.set(COUPON.USES, 9)::execute)
+                .isInstanceOfAny(StatementRefused.class, ConstraintViolated.class);
+        assertThat(CouponDao.of(database).selectAll()).map(Coupon::uses).containsExactly(1);
+        if (dialect != Dialect.MYSQL) {
+            coupon("a").onConflict(COUPON.CODE).doUpdate().set(COUPON.USES, 2).execute();
+            assertThat(CouponDao.of(database).selectAll()).map(Coupon::uses).containsExactly(2);
+        }
+    }
+
+    private InsertSetMoreStep<Record> coupon(String code) {
+        return jooq.insertInto(COUPON).set(COUPON.CODE, code).set(COUPON.USES, 1);
     }
 
     @Test
