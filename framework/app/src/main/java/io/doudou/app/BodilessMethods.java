@@ -11,8 +11,10 @@ import io.doudou.http.Routes;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -25,9 +27,9 @@ final class BodilessMethods {
 
     private BodilessMethods() {}
 
-    /** Their routes, such as {@code POST /orders/{id}/cancel}. */
-    static Set<String> of(List<Routes> services) {
-        var routes = new HashSet<String>();
+    /** Their routes, such as {@code POST /orders/{id}/cancel}, with the names in their queries. */
+    static Map<String, Set<String>> of(List<Routes> services) {
+        var routes = new HashMap<String, Set<String>>();
         var hadBody = new HashSet<String>();
         for (var service : services) {
             var candidates =
@@ -40,13 +42,20 @@ final class BodilessMethods {
                 if (method.members().stream().anyMatch(Member::isBody)) {
                     hadBody.add(route);
                 } else if (candidates.contains(route)) {
-                    routes.add(route);
+                    routes.computeIfAbsent(route, _ -> new HashSet<>()).addAll(queryNames(method));
                 }
             }
         }
         // Two versions of an interface may share a route.
-        routes.removeAll(hadBody);
+        routes.keySet().removeAll(hadBody);
         return routes;
+    }
+
+    private static List<String> queryNames(Block method) {
+        return method.members().stream()
+                .filter(it -> it.kind() == Member.Kind.QUERY && !it.has(Attribute.REMOVED))
+                .map(Member::name)
+                .toList();
     }
 
     private static String text(Route route) {

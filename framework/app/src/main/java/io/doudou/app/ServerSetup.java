@@ -72,7 +72,7 @@ final class ServerSetup {
         var memory = plan.sharedMemory().orElseGet(() -> ServerParts.budget(settings, ticker));
         this.parts = ServerParts.of(settings, ticker, routes, filterSettings(), memory);
         parts.dispatcher()
-                .refuseJsonAt(
+                .refuseBodiesAt(
                         BodilessMethods.of(plan.services()),
                         StricterRule.UNREAD_BODIES.binds(settings));
     }

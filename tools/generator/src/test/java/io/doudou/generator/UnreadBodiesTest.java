@@ -115,6 +115,27 @@ class UnreadBodiesTest {
         assertThat(send(request(shop, "POST", "/purge", form, "go=Purge")).body()).contains("all");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    application/x-www-form-urlencoded | customer=ann | 400
+                    application/x-www-form-urlencoded | go=Purge&customer=ann | 400
+                    application/x-www-form-urlencoded | old_customer=ann&go=customer | 200
+                    multipart/form-data; boundary=b | --b~Content-Disposition: form-data; name="customer"~~ann~--b-- | 400
+                    multipart/form-data; boundary=b | --b~Content-Disposition: form-data; name="go"~~customer~--b-- | 200
+                    """)
+    void aFormIsRefusedOnlyForAFieldThatBelongsInTheQuery(String type, String form, int status)
+            throws Exception {
+        for (var padding : List.of("", "a=" + "b".repeat(300_000) + "&")) {
+            var body = padding + form.replace("~", "\r\n");
+
+            assertThat(send(request(shop, "POST", "/purge", type, body)).statusCode())
+                    .isEqualTo(status);
+        }
+    }
+
     @Test
     void aWebhookGetsItsRawBody() throws Exception {
         assertThat(send(request(shop, "POST", "/hook", JSON, "{\"a\":1}")).body())

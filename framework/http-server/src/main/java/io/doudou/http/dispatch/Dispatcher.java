@@ -41,7 +41,7 @@ public class Dispatcher {
     private final RouteTable table = new RouteTable();
     private final Map<String, Endpoint> procedures = new HashMap<>();
     private RequestProtocols protocols = RequestProtocols.NONE;
-    private UnreadJson unreadJson = new UnreadJson(Set.of(), false);
+    private UnreadBodies unreadBodies = new UnreadBodies(Map.of(), false);
     private @Nullable Fallback fallback;
     private boolean hasPublicRoutes;
     private final WarnOnce warningOfClosed = new WarnOnce();
@@ -301,17 +301,18 @@ public class Dispatcher {
     }
 
     /**
-     * Names the routes whose methods would drop JSON. Called before the first request.
+     * Names the routes whose methods would drop the values of a body. Called before the first
+     * request.
      *
-     * @param routes each as verb, space and path
+     * @param routes each as verb, space and path, with the names in its query
      * @param isStrict false if earlier defaults only warn
      */
-    public void refuseJsonAt(Set<String> routes, boolean isStrict) {
-        unreadJson = new UnreadJson(routes, isStrict);
+    public void refuseBodiesAt(Map<String, Set<String>> routes, boolean isStrict) {
+        unreadBodies = new UnreadBodies(routes, isStrict);
     }
 
-    public UnreadJson unreadJson() {
-        return unreadJson;
+    public UnreadBodies unreadBodies() {
+        return unreadBodies;
     }
 
     StrayValues strayValues() {

@@ -102,10 +102,10 @@ final class RoutedRequest {
         return true;
     }
 
-    /** Whether its method would drop JSON in its body. */
-    boolean mayLoseJson() {
+    /** Whether its method would drop the values of its body. */
+    boolean mayLoseValues() {
         return isPlainHttp()
-                && parts.dispatcher().unreadJson().concerns(endpoint().route(), headers);
+                && parts.dispatcher().unreadBodies().concerns(endpoint().route(), headers);
     }
 
     /** Selects a call that has taken over the connection. */

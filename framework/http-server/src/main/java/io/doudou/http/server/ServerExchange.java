@@ -155,10 +155,15 @@ final class ServerExchange implements NearDeadlines.Watched {
     }
 
     private void discard() {
-        if (head().hasBody() && request.mayLoseJson()) {
-            unread = new BodyStart(head().headers());
+        if (head().hasBody() && request.mayLoseValues()) {
+            unread =
+                    new BodyStart(
+                            head().headers(),
+                            parts.dispatcher()
+                                    .unreadBodies()
+                                    .queryNames(request.endpoint().route()));
         }
-        if (unread != null && unread.isLabelledJson()) {
+        if (unread != null && unread.isAwaited()) {
             sendContinue();
         } else if (!body.isCheapToDiscard()) {
             start(Response.NO_BODY);
@@ -200,7 +205,7 @@ final class ServerExchange implements NearDeadlines.Watched {
 
     private void startWithoutValues() {
         parts.dispatcher()
-                .unreadJson()
+                .unreadBodies()
                 .refusal(request.endpoint().route())
                 .ifPresentOrElse(this::refuse, () -> start(Response.NO_BODY));
     }

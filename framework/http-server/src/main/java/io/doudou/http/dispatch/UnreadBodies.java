@@ -8,20 +8,24 @@ import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Refuses JSON with values that is sent to a method without a body. Thread-safe. */
-public final class UnreadJson {
+/**
+ * Refuses the values of a body that is sent to a method without one: any in JSON, and the fields of
+ * a form that the method expects in the query. Thread-safe.
+ */
+public final class UnreadBodies {
 
     private static final Logger LOG = System.getLogger(Dispatcher.class.getName());
 
-    private final Set<String> routes;
+    private final Map<String, Set<String>> routes;
     private final boolean isStrict;
     private final WarnOnce warned = new WarnOnce();
 
-    UnreadJson(Set<String> routes, boolean isStrict) {
-        this.routes = Set.copyOf(routes);
+    UnreadBodies(Map<String, Set<String>> routes, boolean isStrict) {
+        this.routes = Map.copyOf(routes);
         this.isStrict = isStrict;
     }
 
@@ -31,8 +35,16 @@ public final class UnreadJson {
      * sends it to another node.
      */
     public boolean concerns(Route route, HeaderList headers) {
-        return headers.get(MeantRoute.HEADER) == null
-                && routes.contains(route.method() + " " + route.path());
+        return headers.get(MeantRoute.HEADER) == null && routes.containsKey(text(route));
+    }
+
+    /** The names of the route's parameters in the query. */
+    public Set<String> queryNames(Route route) {
+        return routes.getOrDefault(text(route), Set.of());
+    }
+
+    private static String text(Route route) {
+        return route.method() + " " + route.path();
     }
 
     /** The refusal of such a request, whose body has values; empty with earlier defaults. */
