@@ -32,20 +32,10 @@ record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
     Optional<TenantKey> ambiguous() {
         return uses.stream()
                 .filter(use -> use.keys().stream().anyMatch(TenantKey::isAmbiguous))
-                .filter(use -> !groupsByTenant(use) && !hasDecidedTenants(use))
+                .filter(use -> !new TenantTies(tables, use, uses).isOfOneTenant())
                 .flatMap(use -> use.keys().stream())
                 .filter(TenantKey::isAmbiguous)
                 .findFirst();
-    }
-
-    private boolean groupsByTenant(KeyUse use) {
-        return use.kind() == Kind.GROUP
-                && use.keys().stream().anyMatch(key -> key.decidesTenant(tables));
-    }
-
-    private boolean hasDecidedTenants(KeyUse use) {
-        return use.keys().stream()
-                .allMatch(key -> uses.stream().anyMatch(it -> it.decidesTenant(key, use, tables)));
     }
 
     private void add(VisitContext visit) {

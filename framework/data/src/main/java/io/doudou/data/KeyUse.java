@@ -10,11 +10,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The columns of tables with tenants in one comparison, or in one {@code group by}.
+ * The operands of one comparison, or of one {@code group by}.
  *
  * @param branches the operands of {@code or} and {@code not} in which it stands
  */
-record KeyUse(Kind kind, List<TenantKey> keys, List<QueryPart> branches) {
+record KeyUse(Kind kind, List<QueryPart> operands, List<QueryPart> branches) {
 
     enum Kind {
         EQUAL,
@@ -32,37 +32,29 @@ record KeyUse(Kind kind, List<TenantKey> keys, List<QueryPart> branches) {
                         .filter(i -> isBranching(path[i - 1]))
                         .mapToObj(i -> path[i])
                         .toList();
-        return new KeyUse(kind, Arrays.stream(operands).flatMap(KeyUse::keysIn).toList(), branches);
+        return new KeyUse(kind, Arrays.stream(operands).flatMap(KeyUse::plain).toList(), branches);
     }
 
-    /** Whether this comparison leaves one tenant for each value of a column in another use. */
-    boolean decidesTenant(TenantKey key, KeyUse use, TenantTables tables) {
-        return use.branches.containsAll(branches)
-                && keys.stream()
-                        .filter(it -> it.isBeside(key) && it.decidesTenant(tables))
-                        .anyMatch(it -> narrows(it, use.kind));
+    /** Its columns of tables with tenants. */
+    List<TenantKey> keys() {
+        return operands.stream().flatMap(it -> TenantKey.of(it).stream()).toList();
     }
 
-    private boolean narrows(TenantKey decider, Kind other) {
-        return switch (kind) {
-            // A join of two tables with tenants still has the groups of all.
-            case EQUAL -> other != Kind.GROUP || keys.size() == 1;
-            // A list of tenants would be paired with each value of another list.
-            case AMONG -> other == Kind.EQUAL || (other != Kind.GROUP && !decider.isTenant());
-            case NOT_AMONG, GROUP -> false;
-        };
+    /** Whether this is true for each row for which the other one matters. */
+    boolean holdsFor(KeyUse other) {
+        return other.branches.containsAll(branches);
     }
 
     private static boolean isBranching(QueryPart part) {
         return part instanceof QOM.Or || part instanceof QOM.Xor || part instanceof QOM.Not;
     }
 
-    private static Stream<TenantKey> keysIn(QueryPart operand) {
+    private static Stream<QueryPart> plain(QueryPart operand) {
         return switch (operand) {
-            case Select<?> query -> query.$select().stream().flatMap(KeyUse::keysIn);
-            case QOM.Lower text -> keysIn(text.$arg1());
-            case QOM.Upper text -> keysIn(text.$arg1());
-            default -> TenantKey.of(operand).stream();
+            case Select<?> query -> query.$select().stream().flatMap(KeyUse::plain);
+            case QOM.Lower text -> plain(text.$arg1());
+            case QOM.Upper text -> plain(text.$arg1());
+            default -> Stream.of(operand);
         };
     }
 }

@@ -36,10 +36,6 @@ record TenantKey(RecordTable<?> table, Field<?> field) {
         return table.declaration(field).orElseThrow().is(Column.Trait.TENANT);
     }
 
-    boolean isBeside(TenantKey other) {
-        return table.getName().equals(other.table.getName());
-    }
-
     private boolean isWholeOf(Key<?> key) {
         return key.getFields().size() == 1
                 && key.getFields().getFirst().getName().equals(field.getName());

@@ -26,6 +26,7 @@ import io.doudou.data.schema.Tables;
 import io.doudou.testkit.LogLines;
 import io.doudou.time.Ticker;
 
+import org.jooq.Condition;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -37,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Work that concerns several tenants keeps their rows apart. */
@@ -227,6 +229,37 @@ abstract class AllTenantsContract {
                                     byCode.and(ofAcme).or(byCode.and(METER.ORG.eq("third"))))) {
                         assertThat(meters.count(right)).as(right.toString()).isOne();
                     }
+                });
+    }
+
+    @Test
+    void aJoinByAKeyNeedsOneTenantForBothOfItsTables() {
+        var byCode = BILL.METER.eq(METER.CODE);
+        var ofClient = BILL.CLIENT_ID.eq(CLIENT.ID);
+        var both = List.of("acme", "other");
+        Function<Condition, Integer> count =
+                where ->
+                        database.jooq()
+                                .fetchCount(
+                                        DSL.selectOne()
+                                                .from(BILL, METER, CLIENT)
+                                                .where(ofClient, where));
+        Tenant.ALL.run(
+                () -> {
+                    for (var mixing :
+                            List.of(
+                                    byCode.and(METER.ORG.eq("acme")),
+                                    byCode.and(METER.ORG.in(both)).and(BILL.ORG.in(both)),
+                                    BILL.METER.eq("m1"))) {
+                        assertThatThrownBy(() -> count.apply(mixing), mixing.toString())
+                                .hasMessageContaining("unique only within a tenant");
+                    }
+                    assertThat(count.apply(byCode.and(METER.ORG.eq(CLIENT.ORG)))).isEqualTo(2);
+                    assertThat(
+                                    count.apply(
+                                            byCode.and(METER.ORG.eq("acme"))
+                                                    .and(CLIENT.ORG.eq("acme"))))
+                            .isOne();
                 });
     }
 
