@@ -1,8 +1,11 @@
 package io.doudou.data;
 
+import io.doudou.data.Column.Trait;
+
 import org.jooq.Field;
 import org.jooq.FieldOrRow;
 import org.jooq.FieldOrRowOrSelect;
+import org.jooq.Key;
 import org.jooq.VisitContext;
 import org.jooq.VisitListener;
 import org.jooq.impl.QOM;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
 
 /**
  * Refuses the statements of jOOQ that mean something else on MySQL, MariaDB or H2 than on
@@ -27,12 +31,16 @@ record DialectTraps(Statements statements) implements VisitListener {
         switch (visit.queryPart()) {
             case QOM.Insert<?> insert when statements.dialect().isMySql() -> check(insert);
             case QOM.Update<?> update when statements.dialect().isMySql() -> check(update.$set());
-            case QOM.Cast<?> cast when dropsFraction(cast) ->
+            case QOM.Cast<?> cast when dropsFraction(cast, visit) ->
                     report(
-                            "a cast to a decimal without digits rounds to a whole number: name"
-                                    + " them, as in cast(DECIMAL(19, 4))");
-            case QOM.Cast<?> cast -> checkQuotient(cast, cast.$field());
-            case QOM.Coerce<?> coerced -> checkQuotient(coerced, coerced.$field());
+                            "a cast to a decimal without digits, or to a double, rounds to a whole"
+                                    + " number: name the digits, as in cast(DECIMAL(19, 4))");
+            case Field<?> field
+                    when InexactColumns.hidesWholeQuotient(field) && !isFloored(field, visit) ->
+                    statements.reportComputed(
+                            "a division of whole numbers may lose its fraction before it is used as"
+                                + " a decimal: cast the first operand, as in TOTAL.cast(DECIMAL(19,"
+                                + " 4)).div(VOTES), or use floor(...)");
             default -> {}
         }
     }
@@ -57,7 +65,6 @@ record DialectTraps(Statements statements) implements VisitListener {
         check(insert.$updateSet());
     }
 
-    /** A key whose value the database generates, or that has a UUID, meets no other row. */
     private static boolean mayMeetOtherKey(QOM.Insert<?> insert) {
         var meant = names(insert.$onConflict());
         if (meant.isEmpty() || !(insert.$into() instanceof RecordTable<?> table)) {
@@ -66,26 +73,32 @@ record DialectTraps(Statements statements) implements VisitListener {
         var given =
                 names(insert.$columns().isEmpty() ? List.of(table.fields()) : insert.$columns());
         return table.getKeys().stream()
-                .filter(
-                        key ->
-                                key.getFields().stream()
-                                        .noneMatch(it -> PlainValues.type(it) == UUID.class))
-                .map(key -> names(key.getFields()))
-                .anyMatch(key -> given.containsAll(key) && !key.containsAll(meant));
+                .map(Key::getFields)
+                .filter(key -> !names(key).containsAll(meant))
+                .anyMatch(key -> key.stream().allMatch(it -> mayRepeat(it, table, given)));
+    }
+
+    /** A UUID, a null and a value that the database generates meet no other row. */
+    private static boolean mayRepeat(Field<?> field, RecordTable<?> table, List<String> given) {
+        boolean isNew =
+                table.declaration(field)
+                        .filter(it -> it.is(Trait.GENERATED) || it.is(Trait.NULLABLE))
+                        .isPresent();
+        return PlainValues.type(field) != UUID.class
+                && (given.containsAll(names(List.of(field))) || !isNew);
     }
 
     private static List<String> names(List<? extends Field<?>> columns) {
         return columns.stream().map(it -> it.getName().toLowerCase(Locale.ROOT)).toList();
     }
 
-    /** MySQL and MariaDB keep the fraction, which the others have cut off by then. */
-    private void checkQuotient(Field<?> converted, Field<?> operand) {
-        if (InexactColumns.hidesWholeQuotient(converted, operand)) {
-            statements.reportComputed(
-                    "a division of whole numbers loses its fraction before it becomes a decimal,"
-                            + " except on MySQL and MariaDB: cast the first operand, as in"
-                            + " TOTAL.cast(DECIMAL(19, 4)).div(VOTES), or use floor(...)");
-        }
+    private static boolean isFloored(Field<?> field, VisitContext visit) {
+        return field instanceof QOM.Div
+                && Stream.of(visit.queryParts())
+                        .anyMatch(
+                                it ->
+                                        it instanceof QOM.Floor<?> floor
+                                                && floor.$value().equals(field));
     }
 
     private void check(Map<? extends FieldOrRow, ? extends FieldOrRowOrSelect> set) {
@@ -93,17 +106,26 @@ record DialectTraps(Statements statements) implements VisitListener {
             var value = each.value();
             if (value != null && InexactColumns.getsQuotient(each.target(), value)) {
                 report(
-                        "a division is rounded when the column %s stores it, and not cut off: use floor(...), or round(...)"
+                        "a division is rounded when the column %s stores it, and not cut off: use floor(...), or round(...) of a decimal"
                                 .formatted(each.target().getName()));
             }
         }
     }
 
-    private boolean dropsFraction(QOM.Cast<?> cast) {
+    /** jOOQ writes a cast to a double as one to a decimal, where it knows no other. */
+    private boolean dropsFraction(QOM.Cast<?> cast, VisitContext visit) {
         return (statements.dialect().isMySql() || statements.dialect() == Dialect.H2)
-                && cast.getType() == BigDecimal.class
-                && cast.getDataType().precision() == 0
-                && InexactColumns.hasFraction(cast.$field());
+                && (cast.getType() == BigDecimal.class
+                        ? cast.getDataType().precision() == 0
+                        : isFloating(cast)
+                                && cast.getDataType()
+                                        .getCastTypeName(visit.configuration())
+                                        .equals("decimal"))
+                && InexactColumns.storesFraction(cast.$field());
+    }
+
+    private static boolean isFloating(Field<?> field) {
+        return field.getType() == Double.class || field.getType() == Float.class;
     }
 
     private void report(String problem) {

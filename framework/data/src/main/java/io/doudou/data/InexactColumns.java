@@ -108,13 +108,16 @@ final class InexactColumns implements ExecuteListener {
     private static boolean coercesWrapped(Field<?> field) {
         return (field instanceof QOM.Coerce<?> coerced
                         && coerced.$field().getBinding() instanceof WrappedBinding)
-                || storedOperands(field).anyMatch(InexactColumns::coercesWrapped);
+                || (!(field instanceof QOM.Sum)
+                        && storedOperands(field).anyMatch(InexactColumns::coercesWrapped));
     }
 
     private static Stream<Field<?>> storedOperands(Field<?> field) {
-        return field instanceof QOM.Coerce<?> coerced
-                ? Stream.of(coerced.$field())
-                : operands(field);
+        return switch (field) {
+            case QOM.Coerce<?> coerced -> Stream.of(coerced.$field());
+            case QOM.Sum sum -> Stream.of(sum.$field());
+            default -> operands(field);
+        };
     }
 
     /** Whether a column of whole numbers gets a division that nothing rounds. */
@@ -122,12 +125,30 @@ final class InexactColumns implements ExecuteListener {
         return WHOLE.contains(PlainValues.type(column)) && divides(value);
     }
 
-    /** Whether a division of whole numbers is converted to a plain number with a fraction. */
-    static boolean hidesWholeQuotient(Field<?> converted, Field<?> operand) {
-        return FRACTIONAL.contains(converted.getType())
-                && !(converted.getBinding() instanceof WrappedBinding)
-                && divides(operand)
-                && isStoredWhole(operand);
+    /** Whether this expects a fraction of a division of whole numbers, which may have lost it. */
+    static boolean hidesWholeQuotient(Field<?> field) {
+        boolean isDecimal =
+                FRACTIONAL.contains(field.getType())
+                        && !(field.getBinding() instanceof WrappedBinding);
+        return switch (field) {
+            case QOM.Round<?> rounded -> hasWholeQuotient(rounded.$value());
+            case QOM.Ceil<?> rounded -> hasWholeQuotient(rounded.$value());
+            case QOM.Cast<?> cast -> isDecimal && hasWholeQuotient(cast.$field());
+            case QOM.Coerce<?> coerced -> isDecimal && hasWholeQuotient(coerced.$field());
+            case QOM.Avg mean -> hasWholeQuotient(mean.$field());
+            case QOM.Sum sum -> hasWholeQuotient(sum.$field());
+            default -> hasWholeQuotient(field) && (isDecimal || !isStoredWhole(field));
+        };
+    }
+
+    private static boolean hasWholeQuotient(Field<?> field) {
+        return (field instanceof QOM.Div && isStoredWhole(field))
+                || operands(field).anyMatch(InexactColumns::hasWholeQuotient);
+    }
+
+    /** Whether a value may have a fraction in the database, whatever its type is in Java. */
+    static boolean storesFraction(Field<?> field) {
+        return field.getType() == String.class || (hasFraction(field) && !isStoredWhole(field));
     }
 
     private static boolean divides(Field<?> field) {

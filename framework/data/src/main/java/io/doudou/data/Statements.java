@@ -100,7 +100,11 @@ final class Statements {
     DSLContext jooqOfDaos() {
         var context = jooqOfDaos;
         if (context == null) {
-            context = JooqSession.openForDaos(transactions, new RecodedColumns(this::reportRule));
+            context =
+                    JooqSession.openForDaos(
+                            transactions,
+                            new RecodedColumns(this::reportRule),
+                            new DialectTraps(this));
             jooqOfDaos = context;
         }
         return context;

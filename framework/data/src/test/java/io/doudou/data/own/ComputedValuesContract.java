@@ -275,6 +275,44 @@ abstract class ComputedValuesContract {
     }
 
     @Test
+    void noCalculationTakesADivisionOfWholeNumbersForExact() {
+        var half = OFFER.UNITS.div(2);
+        var mean = DSL.sum(OFFER.UNITS).div(DSL.count().plus(1));
+        for (var value :
+                List.<Field<?>>of(
+                        mean,
+                        mean.plus(1),
+                        OFFER.PRICE.mul(half),
+                        DSL.avg(half),
+                        DSL.round(half),
+                        DSL.ceil(half))) {
+            assertThatThrownBy(jooq.select(value).from(OFFER)::fetch, value.toString())
+                    .hasMessageContaining("cast the first operand");
+        }
+        assertThatThrownBy(() -> offers.count(OFFER.PRICE.mul(half).gt(PRICE)))
+                .hasMessageContaining("cast the first operand");
+
+        var exact = DSL.sum(OFFER.UNITS).div(new BigDecimal("2.0"));
+        var right = jooq.select(DSL.floor(mean), exact, DSL.sum(DSL.floor(half))).from(OFFER);
+        assertThat(right.fetchSingle().into(Double[].class)).containsExactly(2.0, 2.5, 2.0);
+    }
+
+    @Test
+    void aCastToADoubleKeepsItsFractionOrIsRefused() {
+        var share = OFFER.PRICE.mul(new BigDecimal("0.55")).cast(Double.class);
+        var query = jooq.select(share).from(OFFER);
+
+        if (isMySql()) {
+            assertRefused(query, "cast(DECIMAL(19, 4))");
+            assertThatThrownBy(() -> offers.count(share.lt(5.6))).hasMessageContaining("rounds");
+        } else {
+            assertThat(query.fetchSingle(share)).isEqualTo(5.5);
+        }
+        var whole = DSL.sum(OFFER.UNITS).cast(Double.class).div(2);
+        assertThat(jooq.select(whole).from(OFFER).fetchSingle(whole)).isEqualTo(2.5);
+    }
+
+    @Test
     void aMessageOfTheProgramsOwnStaysThatOfABoundValue() {
         assertThatThrownBy(set(OFFER.SPARE, val(-1L))::execute)
                 .hasMessage("the column spare is sold out");
