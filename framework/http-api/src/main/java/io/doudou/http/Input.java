@@ -75,6 +75,7 @@ public final class Input {
     private @Nullable QueryParameters query;
     private @Nullable QueryParameters form;
     private @Nullable MergePatch mergePatch;
+    private @Nullable MisplacedFields misplaced;
     private boolean isAuthorizationMissing;
 
     /** The media type of a form or XML body; empty for JSON. */
@@ -154,7 +155,17 @@ public final class Input {
         return inQuery(name, texts);
     }
 
+    private MisplacedFields misplaced() {
+        if (misplaced == null) {
+            misplaced = new MisplacedFields();
+        }
+        return misplaced;
+    }
+
     private Values inQuery(String name, List<String> texts) {
+        if (texts.isEmpty() && hasBody()) {
+            misplaced().noteAbsentFromQuery(name);
+        }
         return new Values(
                 name,
                 isUnsigned64(name) ? texts.stream().map(Input::asSigned).toList() : texts,
@@ -188,11 +199,17 @@ public final class Input {
             return argument(request.arguments(), name);
         }
         var uploads = uploadForm();
-        var values = uploads != null ? uploads.texts(name) : formPairs().all(name);
+        var values = formTexts(name);
+        misplaced().noteReadFromForm(name);
         check(name, uploads == null || uploads.files(name).isEmpty(), "must be text, not a file");
         return values.isEmpty()
                 ? query(name)
                 : new Values(name, values, problems, Values.Origin.FORM);
+    }
+
+    private List<String> formTexts(String name) {
+        var uploads = uploadForm();
+        return uploads != null ? uploads.texts(name) : formPairs().all(name);
     }
 
     /** The value of a path variable. */
@@ -613,6 +630,9 @@ public final class Input {
      *     {@code Authorization} header is missing
      */
     public void throwIfInvalid() {
+        if (misplaced != null && (form != null || uploadForm() != null)) {
+            misplaced.report(this::formTexts, problems);
+        }
         if (isAuthorizationMissing
                 && problems.list().stream().anyMatch(Input::isMissingAuthorization)) {
             throw new Fault(401, "authorization.missing", "The Authorization header is required.");

@@ -55,6 +55,8 @@ class UnreadBodiesTest {
 
                 @Patch("/plain") String plain(Plain plain);
                 @Post("/purge") String purge(@Query Optional<String> customer);
+                @Post("/note") String note(String text, @Query Optional<String> customer);
+                @Post("/load") String load(io.doudou.service.Upload file, @Query Optional<String> customer);
                 @Put("/purge") String mark();
                 @Patch("/purge") String touch(@Query @Separator(",") List<String> ids);
                 @Post("/hook") String hook(@Content("application/json") byte[] payload);
@@ -64,6 +66,8 @@ class UnreadBodiesTest {
                     public Served() {}
                     public String purge(Optional<String> customer) { return customer.orElse("all"); }
                     public String plain(Plain plain) { return "edited"; }
+                    public String note(String text, Optional<String> customer) { return customer.orElse("all"); }
+                    public String load(io.doudou.service.Upload file, Optional<String> customer) { return customer.orElse("all"); }
                     public String mark() { return "all"; }
                     public String touch(List<String> ids) { return "all"; }
                     public String hook(byte[] payload) { return "bytes: " + payload.length; }
@@ -122,6 +126,8 @@ class UnreadBodiesTest {
                     """
                     application/x-www-form-urlencoded | customer=ann | 400
                     application/x-www-form-urlencoded | go=Purge&customer=ann | 400
+                    application/x-www-form-urlencoded | customer[]=ann | 400
+                    text/plain | customer=ann | 400
                     application/x-www-form-urlencoded | old_customer=ann&go=customer | 200
                     multipart/form-data; boundary=b | --b~Content-Disposition: form-data; name="customer"~~ann~--b-- | 400
                     multipart/form-data; boundary=b | --b~Content-Disposition: form-data; name="go"~~customer~--b-- | 200
@@ -134,6 +140,31 @@ class UnreadBodiesTest {
             assertThat(send(request(shop, "POST", "/purge", type, body)).statusCode())
                     .isEqualTo(status);
         }
+    }
+
+    @Test
+    void aMethodThatTakesAFormRefusesAFieldThatBelongsInItsQuery() throws Exception {
+        var form = "application/x-www-form-urlencoded";
+        var part = "--b\r\nContent-Disposition: form-data; name=%s\r\n\r\nann\r\n";
+        var parts = part.formatted("file; filename=a") + part.formatted("customer") + "--b--\r\n";
+
+        for (var request :
+                List.of(
+                        request(shop, "POST", "/note", form, "text=a&customer=ann"),
+                        request(shop, "POST", "/load", "multipart/form-data; boundary=b", parts))) {
+            assertThat(send(request).body()).contains("customer", "belongs in the query");
+        }
+        assertThat(send(request(shop, "POST", "/note", form, "text=a&customer=")).body())
+                .contains("all");
+        assertThat(
+                        send(request(
+                                        shop,
+                                        "POST",
+                                        "/note?customer=ann",
+                                        form,
+                                        "text=a&customer=ann"))
+                                .body())
+                .isEqualTo("\"ann\"");
     }
 
     @Test

@@ -7,6 +7,8 @@ import io.netty.buffer.ByteBuf;
 import java.net.URLEncoder;
 import java.util.List;
 import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Looks for certain fields in a form that is discarded. Confined to the event loop of its
@@ -27,15 +29,26 @@ final class FormFields {
     FormFields(Set<String> names, String mediaType) {
         this.starts =
                 switch (mediaType) {
-                    case "application/x-www-form-urlencoded" ->
-                            names.stream()
-                                    .map(it -> "&" + URLEncoder.encode(it, UTF_8) + "=")
-                                    .toList();
+                    // fetch labels a string as text.
+                    case "application/x-www-form-urlencoded", "text/plain", "" ->
+                            starts(
+                                    names,
+                                    it -> "&" + URLEncoder.encode(it, UTF_8),
+                                    "=",
+                                    "[",
+                                    "%5B");
                     case "multipart/form-data" ->
-                            names.stream().map(it -> "form-data; name=\"" + it + "\"").toList();
+                            starts(names, it -> "form-data; name=\"" + it, "\"", "[");
                     default -> List.of();
                 };
         this.charsMax = starts.stream().mapToInt(String::length).max().orElse(0);
+    }
+
+    private static List<String> starts(
+            Set<String> names, UnaryOperator<String> written, String... ends) {
+        return names.stream()
+                .flatMap(it -> Stream.of(ends).map(written.apply(it)::concat))
+                .toList();
     }
 
     /** Looks at the next {@code count} bytes of {@code in}, and does not consume them. */
