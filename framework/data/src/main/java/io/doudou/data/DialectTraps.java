@@ -2,6 +2,7 @@ package io.doudou.data;
 
 import io.doudou.data.Column.Trait;
 
+import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.FieldOrRow;
 import org.jooq.FieldOrRowOrSelect;
@@ -41,6 +42,11 @@ record DialectTraps(Statements statements) implements VisitListener {
                             "a division of whole numbers may lose its fraction before it is used as"
                                 + " a decimal: cast the first operand, as in TOTAL.cast(DECIMAL(19,"
                                 + " 4)).div(VOTES), or use floor(...)");
+            case QOM.Div<?> quotient
+                    when statements.dialect().isMySql() && isComparedWhole(quotient, visit) ->
+                    report(
+                            "a division of whole numbers keeps its fraction in a comparison: use"
+                                    + " floor(...), or cast the first operand to a decimal");
             default -> {}
         }
     }
@@ -90,6 +96,12 @@ record DialectTraps(Statements statements) implements VisitListener {
 
     private static List<String> names(List<? extends Field<?>> columns) {
         return columns.stream().map(it -> it.getName().toLowerCase(Locale.ROOT)).toList();
+    }
+
+    private static boolean isComparedWhole(QOM.Div<?> quotient, VisitContext visit) {
+        return InexactColumns.isStoredWhole(quotient)
+                && !isFloored(quotient, visit)
+                && Stream.of(visit.queryParts()).anyMatch(Condition.class::isInstance);
     }
 
     private static boolean isFloored(Field<?> field, VisitContext visit) {

@@ -95,7 +95,7 @@ final class InexactColumns implements ExecuteListener {
                 && coercesWrapped(quotient);
     }
 
-    private static boolean isStoredWhole(Field<?> field) {
+    static boolean isStoredWhole(Field<?> field) {
         var operands = storedOperands(field).toList();
         if (!operands.isEmpty()) {
             return operands.stream().allMatch(InexactColumns::isStoredWhole);

@@ -39,7 +39,7 @@ final class TenantTies {
         var names = use.keys().stream().map(it -> it.table().getName()).distinct().toList();
         if (use.kind() == Kind.GROUP) {
             return use.keys().stream().anyMatch(it -> it.decidesTenant(tables))
-                    || names.stream().allMatch(it -> tiedTo(it).contains(new Given()));
+                    || names.stream().map(this::tiedTo).allMatch(this::separatesGroups);
         }
         var same = tiedTo(names.getFirst());
         boolean isJoin =
@@ -49,6 +49,11 @@ final class TenantTies {
                 ? same.containsAll(names)
                 : same.contains(new Given())
                         || (isJoin && same.stream().anyMatch(Other.class::isInstance));
+    }
+
+    private boolean separatesGroups(Set<Object> same) {
+        return same.contains(new Given())
+                || use.operands().stream().map(Other::new).anyMatch(same::contains);
     }
 
     /** A list of tenants would be paired with each value of another list, or of a column. */

@@ -115,6 +115,8 @@ class UnreadBodiesTest {
         assertThat(send(request(shop, "POST", "/purge", form, json)).statusCode()).isEqualTo(400);
         assertThat(send(compressed(json)).statusCode()).isEqualTo(400);
         assertThat(send(compressed("{}")).body()).contains("all");
+        var unreadable = compressed("customer=ann").setHeader("Content-Type", form);
+        assertThat(send(unreadable).statusCode()).isEqualTo(400);
         assertThat(send(request(shop, "POST", "/purge", form, "")).body()).contains("all");
         assertThat(send(request(shop, "POST", "/purge", form, "go=Purge")).body()).contains("all");
     }

@@ -132,6 +132,7 @@ abstract class ComputedValuesContract {
                                 .doUpdate()
                                 .set(OFFER.DELTA, 1)
                                 .where(OFFER.UNITS.gt(9)),
+                        jooq.selectOne().from(OFFER).where(OFFER.UNITS.div(9).gt(0)),
                         set(OFFER.DELTA, OFFER.UNITS.div(2).plus(1)));
 
         for (var query : differing) {

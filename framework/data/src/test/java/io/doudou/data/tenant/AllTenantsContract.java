@@ -3,6 +3,7 @@ package io.doudou.data.tenant;
 import static io.doudou.data.Conditions.allRows;
 import static io.doudou.data.tenant.BillTable.BILL;
 import static io.doudou.data.tenant.ClientTable.CLIENT;
+import static io.doudou.data.tenant.MerchantTable.MERCHANT;
 import static io.doudou.data.tenant.MeterTable.METER;
 import static io.doudou.data.tenant.QuotaTable.QUOTA;
 import static io.doudou.data.tenant.ReceiptLinesTable.RECEIPT_LINES;
@@ -27,6 +28,7 @@ import io.doudou.testkit.LogLines;
 import io.doudou.time.Ticker;
 
 import org.jooq.Condition;
+import org.jooq.Field;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -261,6 +263,26 @@ abstract class AllTenantsContract {
                                                     .and(CLIENT.ORG.eq("acme"))))
                             .isOne();
                 });
+    }
+
+    @Test
+    void groupsMayHaveTheirTenantFromATableOfTenants() {
+        Tables.update(database, Merchant.class);
+        List.of("acme", "other").forEach(id -> MerchantDao.of(database).insert(new Merchant(id)));
+        Function<Field<?>, Integer> count =
+                key ->
+                        database.jooq()
+                                .selectCount()
+                                .from(METER)
+                                .join(MERCHANT)
+                                .on(MERCHANT.ID.eq(METER.ORG))
+                                .groupBy(key, METER.CODE)
+                                .fetch()
+                                .size();
+
+        assertThat(Tenant.ALL.call(() -> count.apply(MERCHANT.ID))).isEqualTo(2);
+        assertThatThrownBy(() -> Tenant.ALL.call(() -> count.apply(METER.PRICE)))
+                .hasMessageContaining("unique only within a tenant");
     }
 
     private static <R> List<R> only(Map<?, List<R>> groups) {

@@ -59,7 +59,7 @@ final class BodyStart {
     /** Whether the bytes so far show values. curl labels any body as a form, and fetch as text. */
     boolean hasValues() {
         if (isCompressed) {
-            return isLabelledJson && bytes > COMPRESSED_BYTES_MAX;
+            return isLabelledJson ? bytes > COMPRESSED_BYTES_MAX : form.isSearching() && bytes > 0;
         }
         var start = text.toString();
         return isLabelledJson
