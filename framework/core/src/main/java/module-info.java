@@ -29,6 +29,7 @@ module io.doudou.core {
             io.doudou.http.api,
             io.doudou.http.client,
             io.doudou.http.server,
+            io.doudou.jobs,
             io.doudou.security;
     exports io.doudou.codec;
     exports io.doudou.codec.binary;

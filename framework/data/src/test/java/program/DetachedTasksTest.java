@@ -19,6 +19,7 @@ import io.doudou.data.transaction.Posting;
 import io.doudou.data.transaction.PostingDao;
 import io.doudou.testkit.LogLines;
 import io.doudou.time.Ticker;
+import io.doudou.work.Cancellation;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -26,6 +27,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -128,6 +130,54 @@ class DetachedTasksTest {
         assertRefused(() -> run(() -> Tenant.of("acme").run(write), pool));
         assertRefused(() -> run(() -> database.transaction(write::run), pool));
         assertRefused(() -> run(database.jooq().query("delete from posting")::execute, pool));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aScopeFromBeforeTheTransactionLetsNoOtherThreadWrite(boolean isOfProgram) {
+        open("0.7.0");
+        serve(
+                isOfProgram ? REQUEST.with(Caller.PROGRAM) : REQUEST,
+                () -> {
+                    var scope = CallScope.current();
+                    Runnable parallel = () -> run(write, Parallel.executor());
+                    for (var work : List.of(write, parallel)) {
+                        Runnable task = () -> run(() -> within(scope, work), pool);
+                        assertRefused(() -> database.transaction(task::run));
+                    }
+
+                    run(() -> within(scope, postings::countAll), pool);
+                    run(() -> within(scope, () -> Caller.PROGRAM.run(write)), pool);
+                    run(() -> within(scope, write), Parallel.on(pool));
+                    within(scope, write);
+                });
+        assertThat(postings.countAll()).isEqualTo(3);
+    }
+
+    @Test
+    void theDefaultsOfTheLastReleaseOnlyWarnOfACarriedScope() {
+        open("0.6.0");
+
+        try (var log = new LogLines(Database.class)) {
+            serve(
+                    REQUEST,
+                    () -> {
+                        var scope = CallScope.current();
+                        run(() -> within(scope, write), pool);
+                    });
+            assertThat(log.with(REFUSAL)).singleElement().asString().startsWith("WARNING");
+        }
+        assertThat(postings.countAll()).isOne();
+    }
+
+    /** As a server runs a handler. */
+    private static void serve(CallScope scope, Runnable handler) {
+        new Cancellation()
+                .call(
+                        () -> {
+                            within(scope, handler);
+                            return true;
+                        });
     }
 
     @Test

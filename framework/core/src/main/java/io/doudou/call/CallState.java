@@ -54,7 +54,7 @@ final class CallState {
     static Work workFor(CallScope scope) {
         var own = Work.current();
         var shown = ScopeMetadata.workOf(scope);
-        var base = own.isEmpty() ? shown.handOver(Handover.SCOPE) : own;
+        var base = own.isEmpty() ? DetachedTasks.marked(shown.handOver(Handover.SCOPE)) : own;
         var state = shown.get(KEY);
         return state == null
                 ? base.with(KEY, null).with(BOUND, scope)

@@ -232,9 +232,8 @@ public final class Caller {
      * background work.
      */
     public void run(Runnable work) {
-        CallScope.current()
-                .with(this)
-                .call(
+        var _ =
+                call(
                         () -> {
                             work.run();
                             return this;
@@ -243,6 +242,12 @@ public final class Caller {
 
     /** Like {@link #run}, for work that has a result. */
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
+        return this == PROGRAM
+                ? DetachedTasks.<R, X>asOwnWork(() -> bound(work))
+                : this.<R, X>bound(work);
+    }
+
+    private <R, X extends Throwable> R bound(ScopedValue.CallableOp<? extends R, X> work) throws X {
         var own = CallScope.current().with(this);
         return ScopedSpliterator.keeping(own, own.<R, X>call(work));
     }

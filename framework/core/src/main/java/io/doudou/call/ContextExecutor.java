@@ -54,7 +54,7 @@ final class ContextExecutor implements Executor {
             threads.execute(task);
         } else {
             var work = isLaterStage(task) ? ofStage() : ofSubmitter();
-            threads.execute(new Task(work.isEmpty() ? DetachedTasks.passOn(task) : task, work));
+            threads.execute(new Task(DetachedTasks.passOn(task, work), work));
         }
     }
 

@@ -6,6 +6,7 @@ import io.doudou.work.Work;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.ScopedValue.CallableOp;
 import java.lang.StackWalker.StackFrame;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -34,6 +35,9 @@ public final class DetachedTasks {
     /** Not a part of the work, which must stay empty so that a scope can bring its own. */
     private static final ScopedValue<Boolean> IS_PASSED_ON = ScopedValue.newInstance();
 
+    /** A scope that was taken from running work, and bound on a thread that had none. */
+    private static final Work.Key<Boolean> IS_CARRIED = new Work.Key<>();
+
     private static final String TIMER_OF_FUTURES = "java.util.concurrent.DelayScheduler";
 
     private static final String POOL = ThreadPoolExecutor.class.getName();
@@ -49,14 +53,11 @@ public final class DetachedTasks {
     }
 
     /**
-     * Whether the current thread runs such a task. A caller or a tenant that was carried over by
-     * hand changes nothing, because a transaction cannot be carried; {@link Caller#PROGRAM} does.
+     * Whether the current thread runs such a task. A caller, tenant or scope that was carried over
+     * by hand changes nothing, because it lacks later transactions; {@link Caller#PROGRAM} does.
      */
     public static boolean isCurrent() {
-        var scope = CallScope.current();
-        return scope.requestId().isEmpty()
-                && !scope.caller().equals(Caller.PROGRAM)
-                && (IS_PASSED_ON.isBound() || (isOnThreadOfOthers() && !isOwnTask()));
+        return lacksContext() && (IS_PASSED_ON.isBound() || (isOnThreadOfOthers() && !isOwnTask()));
     }
 
     /**
@@ -65,17 +66,36 @@ public final class DetachedTasks {
      */
     public static boolean isInPoolOfStartup() {
         return !Thread.currentThread().isVirtual()
-                && CallScope.current().requestId().isEmpty()
-                && !CallScope.current().caller().equals(Caller.PROGRAM)
+                && lacksContext()
                 && STACK.walk(frames -> frames.map(StackFrame::getClassName).anyMatch(POOL::equals))
                 && !isOwnTask();
     }
 
     /** Returns a task that is detached if the current thread, which submits it, may be. */
-    static Runnable passOn(Runnable task) {
-        return IS_PASSED_ON.isBound() || (isOnThreadOfOthers() && !isPeriodicTask())
-                ? () -> ScopedValue.where(IS_PASSED_ON, true).run(task)
-                : task;
+    static Runnable passOn(Runnable task, Work work) {
+        boolean isDetached =
+                work.isEmpty()
+                        ? IS_PASSED_ON.isBound() || (isOnThreadOfOthers() && !isPeriodicTask())
+                        : work.get(IS_CARRIED) != null && isCurrent();
+        return isDetached ? () -> ScopedValue.where(IS_PASSED_ON, true).run(task) : task;
+    }
+
+    /** Marks the work of a carried scope. A scope that a program has built has only its state. */
+    static Work marked(Work shown) {
+        return shown.has(part -> !(part instanceof CallState))
+                ? shown.with(IS_CARRIED, true)
+                : shown;
+    }
+
+    /** Runs code that the program has declared its own. */
+    static <R, X extends Throwable> R asOwnWork(CallableOp<? extends R, X> code) throws X {
+        return IS_CARRIED.get() == null ? code.call() : IS_CARRIED.<R, X>call(null, code);
+    }
+
+    private static boolean lacksContext() {
+        var scope = CallScope.current();
+        return IS_CARRIED.get() != null
+                || (scope.requestId().isEmpty() && !scope.caller().equals(Caller.PROGRAM));
     }
 
     private static boolean isOnThreadOfOthers() {

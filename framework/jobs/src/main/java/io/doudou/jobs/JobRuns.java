@@ -6,6 +6,7 @@ import io.doudou.figure.Metric;
 import io.doudou.job.Job;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
+import io.doudou.work.Work;
 
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
@@ -41,6 +42,9 @@ final class JobRuns {
 
     /** How often the clock is re-read, because it may be adjusted and the machine may sleep. */
     private static final Duration POLL_INTERVAL = Duration.ofSeconds(30);
+
+    /** Tells the scope of a run from one that a program has built, if it reaches another thread. */
+    private static final Work.Key<Job> CURRENT = new Work.Key<>();
 
     private final Job job;
     private final Optional<JobElection> election;
@@ -170,11 +174,7 @@ final class JobRuns {
         try {
             CallScope.named(new UUID(random.nextLong(), random.nextLong()).toString())
                     .with(Caller.PROGRAM)
-                    .call(
-                            () -> {
-                                job.task().run();
-                                return true;
-                            });
+                    .call(() -> CURRENT.call(job, this::runTask));
             return true;
         } catch (Throwable failure) {
             if (failure instanceof InterruptedException && isRetired()) {
@@ -184,6 +184,11 @@ final class JobRuns {
             }
             return false;
         }
+    }
+
+    private boolean runTask() throws Exception {
+        job.task().run();
+        return true;
     }
 
     private synchronized boolean begin() {

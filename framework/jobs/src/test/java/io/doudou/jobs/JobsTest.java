@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import program.CarriedScope;
+
 import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -66,6 +68,15 @@ class JobsTest {
             assertThat(metric("doudou_job_failures_total")).containsExactly(2.0);
             log.await("the job broken failed");
         }
+    }
+
+    @Test
+    void theScopeOfARunAllowsNoWriteOnAnotherThread() throws Exception {
+        Job.Task task = () -> done.add(CarriedScope.isRefused() ? "refused" : "allowed");
+        jobs.add(Job.of("carry", Schedule.every(HOUR), task).by(clock));
+        jobs.begin(registry, List.of());
+
+        assertThat(nextRun()).isEqualTo("refused");
     }
 
     @Test
