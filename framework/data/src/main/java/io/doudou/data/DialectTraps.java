@@ -84,11 +84,15 @@ record DialectTraps(Statements statements) implements VisitListener {
                 .anyMatch(key -> key.stream().allMatch(it -> mayRepeat(it, table, given)));
     }
 
-    /** A UUID, a null and a value that the database generates meet no other row. */
+    /** A UUID, a null and a generated key meet no other row; a computed column may. */
     private static boolean mayRepeat(Field<?> field, RecordTable<?> table, List<String> given) {
         boolean isNew =
                 table.declaration(field)
-                        .filter(it -> it.is(Trait.GENERATED) || it.is(Trait.NULLABLE))
+                        .filter(
+                                it ->
+                                        it.is(Trait.GENERATED)
+                                                || (it.is(Trait.NULLABLE)
+                                                        && !it.is(Trait.NOT_INSERTED)))
                         .isPresent();
         return PlainValues.type(field) != UUID.class
                 && (given.containsAll(names(List.of(field))) || !isNew);

@@ -1,6 +1,7 @@
 package io.doudou.data.own;
 
 import static io.doudou.data.own.CouponTable.COUPON;
+import static io.doudou.data.own.LockerTable.LOCKER;
 import static io.doudou.data.own.StockTable.STOCK;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -186,6 +187,18 @@ abstract class UpdateRulesContract {
             coupon("a").onConflict(COUPON.CODE).doUpdate().set(COUPON.USES, 2).execute();
             assertThat(CouponDao.of(database).selectAll()).map(Coupon::uses).containsExactly(2);
         }
+    }
+
+    @Test
+    void anUpsertMeetsNoOtherRowByAValueThatTheDatabaseFillsIn() {
+        Tables.update(database, Locker.class);
+        var lockers = LockerDao.of(database);
+        lockers.insert(new Locker("a", null, 1));
+        var insert = jooq.insertInto(LOCKER).set(LOCKER.CODE, "b").set(LOCKER.USES, 1);
+
+        assertThatThrownBy(insert.onConflict(LOCKER.CODE).doUpdate().set(LOCKER.USES, 9)::execute)
+                .isInstanceOfAny(StatementRefused.class, ConstraintViolated.class);
+        assertThat(lockers.selectAll()).map(Locker::uses).containsExactly(1);
     }
 
     private InsertSetMoreStep<Record> coupon(String code) {
