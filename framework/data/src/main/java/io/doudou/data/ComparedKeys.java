@@ -7,13 +7,16 @@ import org.jooq.SQLDialect;
 import org.jooq.Select;
 import org.jooq.VisitContext;
 import org.jooq.VisitListener;
+import org.jooq.WindowSpecification;
 import org.jooq.impl.DSL;
 import org.jooq.impl.DefaultConfiguration;
 import org.jooq.impl.QOM;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The columns of tables with tenants that a statement tests for equality, or groups by. */
 record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
@@ -45,10 +48,30 @@ record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
             case QOM.NotIn<?> among -> add(Kind.NOT_AMONG, visit, among.$arg1(), among.$arg2());
             case QOM.InList<?> among -> add(Kind.AMONG, visit, among.$field());
             case QOM.NotInList<?> among -> add(Kind.NOT_AMONG, visit, among.$field());
-            case Select<?> query ->
-                    add(Kind.GROUP, visit, query.$groupBy().toArray(QueryPart[]::new));
+            case Select<?> query -> {
+                addAll(Kind.GROUP, visit, query.$groupBy());
+                addAll(Kind.GROUP, visit, query.$distinctOn());
+            }
+            case WindowSpecification window -> addAll(Kind.GROUP, visit, window.$partitionBy());
+            case QOM.Count count when count.$distinct() && count.$field() != null ->
+                    addAll(Kind.GROUP, visit, withinGroups(count.$field(), visit));
+            case QOM.QualifiedJoin<?, ?> join -> addAll(Kind.USING, visit, join.$using());
             default -> {}
         }
+    }
+
+    /** An aggregate sees one group of its query at a time. */
+    private static List<QueryPart> withinGroups(QueryPart counted, VisitContext visit) {
+        List<QueryPart> operands = new ArrayList<>(List.of(counted));
+        Stream.of(visit.queryParts())
+                .flatMap(it -> it instanceof Select<?> query ? Stream.of(query) : Stream.empty())
+                .reduce((_, inner) -> inner)
+                .ifPresent(query -> operands.addAll(query.$groupBy()));
+        return operands;
+    }
+
+    private void addAll(Kind kind, VisitContext visit, Collection<? extends QueryPart> operands) {
+        add(kind, visit, operands.toArray(QueryPart[]::new));
     }
 
     private void add(Kind kind, VisitContext visit, QueryPart... operands) {

@@ -20,7 +20,8 @@ record KeyUse(Kind kind, List<QueryPart> operands, List<QueryPart> branches) {
         EQUAL,
         AMONG,
         NOT_AMONG,
-        GROUP
+        GROUP,
+        USING
     }
 
     /**

@@ -57,7 +57,7 @@ record KeysOfAllTenants(Statements statements) implements VisitListener {
                 .connections()
                 .tenants()
                 .refuseMixed(
-                        "%s.%s is unique only within a tenant, so in Tenant.ALL it would match or merge the rows of several: run this in Tenant.of(id).run(...), or add the tenant's column with eq, or to the groupBy; if all tenants are meant, use database.unchecked(() -> ...)"
+                        "%s.%s is unique only within a tenant, so in Tenant.ALL it would match or merge the rows of several: run this in Tenant.of(id).run(...), or add the tenant's column with eq, or to the groupBy, partitionBy or using; if all tenants are meant, use database.unchecked(() -> ...)"
                                 .formatted(
                                         key.table().unaliased().getName(), key.field().getName()));
     }

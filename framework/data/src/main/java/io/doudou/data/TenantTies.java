@@ -37,6 +37,9 @@ final class TenantTies {
     /** Whether the use cannot match or merge the rows of several tenants. */
     boolean isOfOneTenant() {
         var names = use.keys().stream().map(it -> it.table().getName()).distinct().toList();
+        if (use.kind() == Kind.USING) {
+            return use.keys().stream().anyMatch(it -> it.decidesTenant(tables));
+        }
         if (use.kind() == Kind.GROUP) {
             return use.keys().stream().anyMatch(it -> it.decidesTenant(tables))
                     || names.stream().map(this::tiedTo).allMatch(this::separatesGroups);
@@ -67,7 +70,7 @@ final class TenantTies {
                             : use.kind() != Kind.GROUP
                                     && use.keys().size() == 1
                                     && (isOfRows || use.kind() == Kind.EQUAL);
-            case NOT_AMONG, GROUP -> false;
+            case NOT_AMONG, GROUP, USING -> false;
         };
     }
 

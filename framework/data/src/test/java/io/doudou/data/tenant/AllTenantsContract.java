@@ -29,6 +29,7 @@ import io.doudou.time.Ticker;
 
 import org.jooq.Condition;
 import org.jooq.Field;
+import org.jooq.Select;
 import org.jooq.impl.DSL;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -283,6 +284,36 @@ abstract class AllTenantsContract {
         assertThat(Tenant.ALL.call(() -> count.apply(MERCHANT.ID))).isEqualTo(2);
         assertThatThrownBy(() -> Tenant.ALL.call(() -> count.apply(METER.PRICE)))
                 .hasMessageContaining("unique only within a tenant");
+    }
+
+    @Test
+    void distinctValuesWindowsAndUsingNeedTheTenantBesideAKey() {
+        var jooq = database.jooq();
+        var twin = METER.as("twin");
+        var codes = DSL.countDistinct(METER.CODE);
+        Function<List<Field<?>>, Select<?>> window =
+                by -> jooq.select(DSL.count().over().partitionBy(by)).from(METER);
+        Function<List<Field<?>>, Select<?>> first =
+                by -> jooq.select(METER.PRICE).distinctOn(by).from(METER);
+        Function<List<Field<?>>, Select<?>> joined =
+                by -> jooq.selectOne().from(METER).join(twin).using(by);
+        Tenant.ALL.run(
+                () -> {
+                    for (var query : List.of(window, first, joined)) {
+                        assertThatThrownBy(query.apply(List.of(METER.CODE))::fetch)
+                                .hasMessageContaining("unique only within a tenant");
+                        assertThat(query.apply(List.of(METER.ORG, METER.CODE)).fetch()).hasSize(2);
+                    }
+                    assertThatThrownBy(jooq.select(codes).from(METER)::fetch)
+                            .hasMessageContaining("unique only within a tenant");
+                    assertThat(jooq.select(codes).from(METER).groupBy(METER.ORG).fetch(codes))
+                            .containsExactly(1, 1);
+                    var ofAcme = jooq.select(codes).from(METER).where(METER.ORG.eq("acme"));
+                    assertThat(ofAcme.fetch(codes)).containsExactly(1);
+                    var clientIds = DSL.countDistinct(BILL.CLIENT_ID);
+                    assertThat(jooq.select(clientIds).from(BILL).fetch(clientIds))
+                            .containsExactly(2);
+                });
     }
 
     private static <R> List<R> only(Map<?, List<R>> groups) {
