@@ -301,6 +301,25 @@ class EnvironmentsTest {
     }
 
     @Test
+    void anUndoNamesEachKeyThatItAcceptsAgain() throws IOException {
+        var without = early.copyTo(folder.resolve("readmitted"));
+        without.retireDesk();
+        without.succeeds("prod", "", "svc render");
+        var place = new DepotNamespace(cluster, kubelet, "readmitted", "prod");
+        place.succeeds(early, "", "deploy");
+        place.kubectl("scale sts desk --replicas=0");
+        place.succeeds(without, "stock", "deploy");
+
+        assertThat(place.succeeds(without, "stock", "deploy --undo"))
+                .contains("accepts the key of desk again");
+        assertThat(place.variable("stock", "GDD_SYSTEM_CALLERS")).startsWith("desk:");
+
+        place.succeeds(late, "stock", "deploy --take-over");
+        assertThat(place.succeeds(late, "stock", "deploy --undo"))
+                .doesNotContain("accepts the key");
+    }
+
+    @Test
     void keysThatWereMadeByHandAreDeployedAlsoTwoAtOnce() throws IOException {
         var clone = late.copyTo(folder.resolve("own"));
         var keys = new SystemKeys(Map.of());

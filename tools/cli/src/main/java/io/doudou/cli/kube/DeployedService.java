@@ -373,6 +373,7 @@ public final class DeployedService {
         plan.requireOwn();
         if (SystemMember.of(plan.wanted()).isPresent()) {
             Environment.at(file.path()).ifPresent(this::requireProgramsApart);
+            nameReadmitted(plan);
         }
         plan.existing().stream()
                 .filter(
@@ -399,6 +400,18 @@ public final class DeployedService {
             throw new Failure(
                     "the last revision is the gateway alone, and %s would run nowhere; to split the process, push without --one-process at the root, and deploy"
                             .formatted(String.join(", ", missing)));
+        }
+    }
+
+    /** One of them may have been removed because its key has leaked. */
+    private void nameReadmitted(Plan plan) {
+        var names = new TreeSet<String>();
+        StoredKeys.of(plan.wanted(), kubectl).ifPresent(it -> names.addAll(it.admitted()));
+        StoredKeys.of(plan.existing(), kubectl).ifPresent(it -> names.removeAll(it.admitted()));
+        if (!names.isEmpty()) {
+            terminal.warning(
+                    "the last revision accepts the key of %s again; to shut it out, deploy the latest commit"
+                            .formatted(String.join(", ", names)));
         }
     }
 

@@ -9,8 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -131,6 +134,14 @@ final class StoredKeys {
             wanted.put(each.publicKeys(), () -> Map.of(name, name + ":" + keys.publicKey(name)));
         }
         return wanted;
+    }
+
+    /** The names of the programs whose calls the pods accept by a key of the system. */
+    Set<String> admitted() {
+        return programs().stream()
+                .filter(it -> isRead(it.publicKeys()))
+                .map(SystemMember::program)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** The programs of whose keys the pods read the private or the public one. */
