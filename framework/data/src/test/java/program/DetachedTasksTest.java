@@ -17,6 +17,7 @@ import io.doudou.data.Dialect;
 import io.doudou.data.schema.Tables;
 import io.doudou.data.transaction.Posting;
 import io.doudou.data.transaction.PostingDao;
+import io.doudou.stream.Source;
 import io.doudou.testkit.LogLines;
 import io.doudou.time.Ticker;
 import io.doudou.work.Cancellation;
@@ -150,6 +151,29 @@ class DetachedTasksTest {
                     run(() -> within(scope, () -> Caller.PROGRAM.run(write)), pool);
                     run(() -> within(scope, write), Parallel.on(pool));
                     within(scope, write);
+                });
+        assertThat(postings.countAll()).isEqualTo(3);
+    }
+
+    @Test
+    void aSourceWritesOnlyIfItsReaderMay() {
+        open("0.7.0");
+        Runnable reading =
+                () -> {
+                    try (var source = Source.<String>from(_ -> write.run())) {
+                        assertThat(source.next()).isNull();
+                    }
+                };
+        serve(
+                REQUEST,
+                () -> {
+                    var scope = CallScope.current();
+                    assertRefused(() -> run(reading, pool));
+                    assertRefused(() -> run(() -> within(scope, reading), pool));
+
+                    reading.run();
+                    run(reading, Parallel.on(pool));
+                    run(() -> Caller.PROGRAM.run(reading), pool);
                 });
         assertThat(postings.countAll()).isEqualTo(3);
     }

@@ -77,7 +77,16 @@ public final class DetachedTasks {
                 work.isEmpty()
                         ? IS_PASSED_ON.isBound() || (isOnThreadOfOthers() && !isPeriodicTask())
                         : work.get(IS_CARRIED) != null && isCurrent();
-        return isDetached ? () -> ScopedValue.where(IS_PASSED_ON, true).run(task) : task;
+        return isDetached ? detached(task) : task;
+    }
+
+    /** Returns the work of a thread of Doudou, which is detached if the current thread is. */
+    public static Runnable onBehalfOfCurrent(Runnable work) {
+        return isCurrent() ? detached(work) : work;
+    }
+
+    private static Runnable detached(Runnable task) {
+        return () -> ScopedValue.where(IS_PASSED_ON, true).run(task);
     }
 
     /** Marks the work of a carried scope. A scope that a program has built has only its state. */

@@ -1,6 +1,7 @@
 package io.doudou.stream;
 
 import io.doudou.call.CallScope;
+import io.doudou.call.DetachedTasks;
 import io.doudou.fault.Cancelled;
 import io.doudou.work.Handover;
 import io.doudou.work.Work;
@@ -73,7 +74,7 @@ final class ProducedSource<T> implements Source<T> {
         if (thread == null) {
             var scope = creator.forReader(CallScope.current());
             var work = Work.handOverCurrent(Handover.SCOPE);
-            Runnable run = () -> work.call(() -> scope.call(this::run));
+            var run = DetachedTasks.onBehalfOfCurrent(() -> work.call(() -> scope.call(this::run)));
             var made = Thread.ofVirtual().name("doudou-source").unstarted(run);
             thread = made;
             made.start();

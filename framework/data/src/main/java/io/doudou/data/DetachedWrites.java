@@ -16,7 +16,8 @@ record DetachedWrites(Connections connections, boolean isStrict) implements Stat
             "this write runs in a task that has not got the context of the code that started it, so"
                 + " a rollback there would not undo it: write on that code's thread, or give the"
                 + " task to Parallel.executor() or Parallel.on(pool); for work of the program"
-                + " itself, or of several requests, use Caller.PROGRAM.run";
+                + " itself, or of several requests, use Caller.PROGRAM.run, inside any other"
+                + " caller's run";
 
     /** Asks again, because the task's own transaction may have gone on as the program. */
     @Override
