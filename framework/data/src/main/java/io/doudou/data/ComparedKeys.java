@@ -3,7 +3,6 @@ package io.doudou.data;
 import io.doudou.data.KeyUse.Kind;
 
 import org.jooq.QueryPart;
-import org.jooq.SQLDialect;
 import org.jooq.Select;
 import org.jooq.VisitContext;
 import org.jooq.VisitListener;
@@ -22,11 +21,11 @@ import java.util.stream.Stream;
 record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
 
     /** jOOQ shows the parts of a statement only while it renders. */
-    static ComparedKeys in(QueryPart code, TenantTables tables) {
+    static ComparedKeys in(QueryPart code, TenantTables tables, Dialect dialect) {
         var found = new ComparedKeys(tables, new ArrayList<>());
         var listener = VisitListener.onVisitStart(found::add);
         var _ =
-                DSL.using(new DefaultConfiguration().set(SQLDialect.POSTGRES).set(listener))
+                DSL.using(new DefaultConfiguration().set(dialect.jooq()).set(listener))
                         .render(code);
         return found;
     }
@@ -50,24 +49,45 @@ record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
             case QOM.NotInList<?> among -> add(Kind.NOT_AMONG, visit, among.$field());
             case Select<?> query -> {
                 addAll(Kind.GROUP, visit, query.$groupBy());
-                addAll(Kind.GROUP, visit, query.$distinctOn());
+                boolean isOfAllColumns = query.$distinct() && query.$distinctOn().isEmpty();
+                addAll(Kind.GROUP, visit, isOfAllColumns ? query.$select() : query.$distinctOn());
             }
             case WindowSpecification window -> addAll(Kind.GROUP, visit, window.$partitionBy());
             case QOM.Count count when count.$distinct() && count.$field() != null ->
-                    addAll(Kind.GROUP, visit, withinGroups(count.$field(), visit));
-            case QOM.QualifiedJoin<?, ?> join -> addAll(Kind.USING, visit, join.$using());
+                    addDistinct(count, visit, List.of(count.$field()));
+            case QOM.CountMultiple count when count.$distinct() ->
+                    addDistinct(count, visit, count.$fields());
+            case QOM.QualifiedJoin<?, ?> join -> addAll(Kind.USING, visit, columnsOfUsing(join));
             default -> {}
         }
     }
 
-    /** An aggregate sees one group of its query at a time. */
-    private static List<QueryPart> withinGroups(QueryPart counted, VisitContext visit) {
-        List<QueryPart> operands = new ArrayList<>(List.of(counted));
-        Stream.of(visit.queryParts())
-                .flatMap(it -> it instanceof Select<?> query ? Stream.of(query) : Stream.empty())
-                .reduce((_, inner) -> inner)
-                .ifPresent(query -> operands.addAll(query.$groupBy()));
-        return operands;
+    /** They may be given by their names alone. */
+    private static List<QueryPart> columnsOfUsing(QOM.QualifiedJoin<?, ?> join) {
+        return join.$using().stream()
+                .flatMap(
+                        it ->
+                                Stream.<QueryPart>concat(
+                                        Stream.of(it),
+                                        Stream.ofNullable(join.$table2().field(it.getName()))))
+                .toList();
+    }
+
+    /** An aggregate sees one partition of its window, or one group of its query. */
+    private void addDistinct(
+            QOM.WindowFunction<?, ?> count, VisitContext visit, List<? extends QueryPart> counted) {
+        var operands = new ArrayList<QueryPart>(counted);
+        var window = count.$windowSpecification();
+        if (window != null) {
+            operands.addAll(window.$partitionBy());
+        } else {
+            Stream.of(visit.queryParts())
+                    .flatMap(
+                            it -> it instanceof Select<?> query ? Stream.of(query) : Stream.empty())
+                    .reduce((_, inner) -> inner)
+                    .ifPresent(query -> operands.addAll(query.$groupBy()));
+        }
+        addAll(Kind.GROUP, visit, operands);
     }
 
     private void addAll(Kind kind, VisitContext visit, Collection<? extends QueryPart> operands) {

@@ -33,7 +33,9 @@ record KeyUse(Kind kind, List<QueryPart> operands, List<QueryPart> branches) {
                         .filter(i -> isBranching(path[i - 1]))
                         .mapToObj(i -> path[i])
                         .toList();
-        return new KeyUse(kind, Arrays.stream(operands).flatMap(KeyUse::plain).toList(), branches);
+        var plain = Arrays.stream(operands).flatMap(KeyUse::plain);
+        var all = kind == Kind.GROUP ? plain.flatMap(KeyUse::withKeysInside) : plain;
+        return new KeyUse(kind, all.toList(), branches);
     }
 
     /** Its columns of tables with tenants. */
@@ -50,9 +52,33 @@ record KeyUse(Kind kind, List<QueryPart> operands, List<QueryPart> branches) {
         return part instanceof QOM.Or || part instanceof QOM.Xor || part instanceof QOM.Not;
     }
 
+    /** An expression that yields a key merges tenants as the key does, but separates none. */
+    private static Stream<QueryPart> withKeysInside(QueryPart operand) {
+        var keys =
+                alternativesOf(operand)
+                        .flatMap(KeyUse::plain)
+                        .flatMap(KeyUse::withKeysInside)
+                        .filter(it -> TenantKey.of(it).filter(TenantKey::isAmbiguous).isPresent());
+        return Stream.concat(Stream.of(operand), keys);
+    }
+
+    private static Stream<? extends QueryPart> alternativesOf(QueryPart operand) {
+        return switch (operand) {
+            case QOM.Coalesce<?> first -> first.$arg1().stream();
+            case QOM.Nvl<?> first -> Stream.of(first.$arg1(), first.$arg2());
+            case QOM.Trim text -> Stream.of(text.$string());
+            case QOM.CaseSearched<?> cases ->
+                    Stream.<QueryPart>concat(
+                            cases.$when().stream().map(QOM.Tuple2::$2),
+                            Stream.ofNullable(cases.$else()));
+            default -> Stream.empty();
+        };
+    }
+
     private static Stream<QueryPart> plain(QueryPart operand) {
         return switch (operand) {
             case Select<?> query -> query.$select().stream().flatMap(KeyUse::plain);
+            case QOM.FieldAlias<?> alias -> plain(alias.$field());
             case QOM.Lower text -> plain(text.$arg1());
             case QOM.Upper text -> plain(text.$arg1());
             default -> Stream.of(operand);

@@ -41,7 +41,7 @@ record KeysOfAllTenants(Statements statements) implements VisitListener {
 
     private void check(QueryPart code) {
         if (applies()) {
-            ComparedKeys.in(code, statements.connections().tenants())
+            ComparedKeys.in(code, statements.connections().tenants(), statements.dialect())
                     .ambiguous()
                     .ifPresent(this::refuse);
         }

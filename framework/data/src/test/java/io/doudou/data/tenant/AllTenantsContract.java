@@ -316,6 +316,58 @@ abstract class AllTenantsContract {
                 });
     }
 
+    @Test
+    void aKeyMergesTenantsUnderAnotherNameAndInsideAnExpression() {
+        var jooq = database.jooq();
+        var code = METER.CODE.as("number");
+        var org = METER.ORG.as("tenant");
+        var counted = DSL.when(METER.PRICE.gt(0), METER.CODE);
+        var byName = DSL.field(DSL.name(METER.CODE.getName()));
+        var window = DSL.count().over().partitionBy(DSL.coalesce(METER.CODE, "none"));
+        Tenant.ALL.run(
+                () -> {
+                    for (var merging :
+                            List.<Select<?>>of(
+                                    jooq.select(code).from(METER).groupBy(code),
+                                    jooq.selectDistinct(METER.CODE).from(METER),
+                                    jooq.select(window).from(METER),
+                                    jooq.select(DSL.countDistinct(counted)).from(METER),
+                                    jooq.select(DSL.countDistinct(METER.CODE, METER.PRICE))
+                                            .from(METER),
+                                    jooq.selectOne()
+                                            .from(METER)
+                                            .join(METER.as("twin"))
+                                            .using(byName))) {
+                        assertThatThrownBy(merging::fetch)
+                                .hasMessageContaining("unique only within a tenant");
+                    }
+                    for (var right :
+                            List.<Select<?>>of(
+                                    jooq.select(org, code).from(METER).groupBy(org, code),
+                                    jooq.selectDistinct(METER.ORG, METER.CODE).from(METER),
+                                    jooq.select(DSL.count(METER.CODE))
+                                            .from(METER)
+                                            .groupBy(METER.ORG),
+                                    jooq.select(DSL.countDistinct(counted))
+                                            .from(METER)
+                                            .groupBy(METER.ORG))) {
+                        assertThat(right.fetch()).hasSize(2);
+                    }
+                    assertThat(jooq.selectDistinct(METER.PRICE).from(METER).fetch()).hasSize(1);
+                    assertThat(jooq.fetchValue(DSL.select(DSL.count(METER.CODE)).from(METER)))
+                            .isEqualTo(2);
+                });
+    }
+
+    @Test
+    void theCheckOfKeysStopsNoClauseThatOnlyOneDatabaseHas() {
+        var number = DSL.rowNumber().over(DSL.partitionBy(METER.ORG).orderBy(METER.CODE));
+        var all = database.jooq().select(METER.PRICE).from(METER);
+        var query = dialect == Dialect.H2 ? all.qualify(number.eq(1)) : all;
+
+        assertThat(Tenant.ALL.call(() -> query.fetch())).hasSize(2);
+    }
+
     private static <R> List<R> only(Map<?, List<R>> groups) {
         return groups.values().iterator().next();
     }
