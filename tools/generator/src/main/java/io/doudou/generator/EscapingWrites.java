@@ -1,7 +1,5 @@
 package io.doudou.generator;
 
-import com.sun.source.tree.LambdaExpressionTree;
-import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
@@ -40,25 +38,14 @@ final class EscapingWrites extends CallScanner {
             "this task may write through another class, and its pool does not know the transaction:"
                     + " write Parallel.on(pool), which lets it read and refuses its writes";
 
-    private static final Pattern STARTS_FUTURE =
-            Pattern.compile("java\\.util\\.concurrent\\.CompletableFuture\\.(run|supply)Async");
-
-    private static final Pattern IS_PARALLEL =
-            Pattern.compile("java\\.util\\.[\\w.]+\\.parallel(Stream)?");
-
     private static final Pattern GIVES_CONTEXT =
             Pattern.compile("io\\.doudou\\.call\\.Call(er|Scope)\\.(run|call)");
-
-    private static final Pattern STARTS_TASK =
-            Pattern.compile(
-                    "java\\.util\\.concurrent\\.(\\w*Executor\\w*\\.(execute|submit)"
-                        + "|CompletableFuture\\.(run|supply)Async)"
-                        + "|java\\.lang\\.Thread\\.(<init>|startVirtualThread|Builder\\.start)");
 
     private static final Pattern WRITES =
             Pattern.compile("io\\.doudou\\.data\\.Dao\\.(insert|updat|upsert|delete)\\w*");
 
     private final Origins origins = new Origins(this);
+    private final TaskStarts starts = new TaskStarts(this);
     private final ContextTypes types = new ContextTypes(environment.getElementUtils());
     private final boolean isError;
     private final boolean refusesPlainPools;
@@ -74,23 +61,16 @@ final class EscapingWrites extends CallScanner {
     public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
         if (nameOf(getCurrentPath()).equals(DATABASE + "transaction")) {
             callsIn(getCurrentPath()).stream()
-                    .filter(
-                            it ->
-                                    STARTS_TASK.matcher(nameOf(it)).matches()
-                                            || isInParallelStream(it))
+                    .filter(starts::isOne)
                     .forEach(this::checkInTransaction);
-        } else if (usesCommonPool(call) && writesWithoutContext()) {
+        } else if (usesCommonPool() && writesWithoutContext()) {
             reportOnce(ON_COMMON_POOL, call);
         }
         return super.visitMethodInvocation(call, null);
     }
 
     private void checkInTransaction(TreePath start) {
-        var calls =
-                tasksOf(start).stream()
-                        .filter(it -> !isOfProgram(it))
-                        .flatMap(it -> callsIn(it).stream())
-                        .toList();
+        var calls = starts.callsOfTasks(start);
         if (calls.stream().anyMatch(this::writes)) {
             reportOnce(PROBLEM, start.getLeaf());
         } else if (origins.usesPlainPool(start)
@@ -110,41 +90,15 @@ final class EscapingWrites extends CallScanner {
                 && types.needsContext(method);
     }
 
-    /** Such a task says that it does not belong to the transaction. */
-    private static boolean isOfProgram(TreePath task) {
-        return task.getLeaf() instanceof LambdaExpressionTree lambda
-                && lambda.getBody() instanceof MethodInvocationTree call
-                && call.getMethodSelect().toString().matches("(.*\\.)?PROGRAM\\.(run|call)");
-    }
-
     private void reportOnce(String problem, Tree start) {
         if (reported.add(start)) {
             report(isError, problem, start);
         }
     }
 
-    private boolean usesCommonPool(MethodInvocationTree call) {
-        return STARTS_FUTURE.matcher(nameOf(getCurrentPath())).matches()
-                ? call.getArguments().size() == 1
-                : isInParallelStream(getCurrentPath()) && !hasOwnPool();
-    }
-
-    private boolean isInParallelStream(TreePath call) {
-        return nameOf(call).startsWith("java.util.stream.") && isParallel(call);
-    }
-
-    /** Whether an earlier call of the chain has made the stream parallel. */
-    private boolean isParallel(TreePath call) {
-        if (call.getLeaf() instanceof MethodInvocationTree invocation
-                && invocation.getMethodSelect() instanceof MemberSelectTree select) {
-            var earlier = new TreePath(new TreePath(call, select), select.getExpression());
-            var name = nameOf(earlier);
-            return IS_PARALLEL.matcher(name).matches()
-                    || (name.startsWith("java.util.stream.")
-                            && !name.endsWith(".sequential")
-                            && isParallel(earlier));
-        }
-        return false;
+    private boolean usesCommonPool() {
+        return starts.isFutureWithoutExecutor(getCurrentPath())
+                || (starts.isInParallelStream(getCurrentPath()) && !hasOwnPool());
     }
 
     /** A parallel stream runs in the pool of its task. */

@@ -127,6 +127,8 @@ class EscapingWritesTest {
                                 inTransaction("free(); pool.submit(() -> rooms().get(1L));"),
                                 inTransaction("database.afterCommit(() -> later(pool));"),
                                 inTransaction(
+                                        "java.util.List.<Runnable>of().forEach(pool::execute);"),
+                                inTransaction(
                                         "pool.execute(() ->"
                                             + " io.doudou.call.Caller.PROGRAM.run(this::free));"),
                                 "pool.execute(() -> database.transaction(() -> { free(); }));"))
