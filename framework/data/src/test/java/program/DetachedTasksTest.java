@@ -37,6 +37,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Work that would escape a transaction. Outside Doudou's packages, whose own tasks may write. */
@@ -174,6 +175,27 @@ class DetachedTasksTest {
                     reading.run();
                     run(reading, Parallel.on(pool));
                     run(() -> Caller.PROGRAM.run(reading), pool);
+                });
+        assertThat(postings.countAll()).isEqualTo(3);
+    }
+
+    @Test
+    void theLazyStreamOfAReceiverWritesOnlyIfItsReaderMay() {
+        open("0.7.0");
+        Supplier<Runnable> reading =
+                () -> {
+                    var rows = Stream.of(new Posting(ids.incrementAndGet(), 0));
+                    return Tenant.of("acme").call(() -> rows.map(postings::insert))::toList;
+                };
+        serve(
+                REQUEST.with(Caller.PROGRAM),
+                () -> {
+                    assertRefused(() -> run(reading.get(), pool));
+
+                    reading.get().run();
+                    run(reading.get(), Parallel.on(pool));
+                    var own = reading.get();
+                    run(() -> Caller.PROGRAM.run(own), pool);
                 });
         assertThat(postings.countAll()).isEqualTo(3);
     }

@@ -534,7 +534,7 @@ public final class Application implements AutoCloseable, ServiceClients {
      */
     @Override
     public ServiceClient client(String name) {
-        return client(name, () -> clientOf(name));
+        return client(name, server.keepingTasksDetached(name, () -> clientOf(name)));
     }
 
     /**

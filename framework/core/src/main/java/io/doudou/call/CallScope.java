@@ -183,10 +183,12 @@ public record CallScope(
         return new CallScope(requestId, deadline, traceParent, traceState, metadata);
     }
 
-    /** Runs {@code work} with this scope bound. */
+    /**
+     * Runs {@code work} with this scope bound. A lazy {@code Stream} keeps its caller and tenant.
+     */
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
         DetachedTasks.watch();
-        return CallState.workFor(this).<R, X>call(work);
+        return ScopedSpliterator.keeping(this, CallState.workFor(this).<R, X>call(work));
     }
 
     @Override

@@ -248,8 +248,7 @@ public final class Caller {
     }
 
     private <R, X extends Throwable> R bound(ScopedValue.CallableOp<? extends R, X> work) throws X {
-        var own = CallScope.current().with(this);
-        return ScopedSpliterator.keeping(own, own.<R, X>call(work));
+        return CallScope.current().with(this).<R, X>call(work);
     }
 
     @Override

@@ -38,6 +38,9 @@ public final class DetachedTasks {
     /** A scope that was taken from running work, and bound on a thread that had none. */
     private static final Work.Key<Boolean> IS_CARRIED = new Work.Key<>();
 
+    /** Work that such a task has entered, and that has a context of its own. */
+    private static final Work.Key<Boolean> IS_CONTINUED = new Work.Key<>();
+
     private static final String TIMER_OF_FUTURES = "java.util.concurrent.DelayScheduler";
 
     private static final String POOL = ThreadPoolExecutor.class.getName();
@@ -57,7 +60,15 @@ public final class DetachedTasks {
      * by hand changes nothing, because it lacks later transactions; {@link Caller#PROGRAM} does.
      */
     public static boolean isCurrent() {
+        if (IS_CONTINUED.get() != null) {
+            return true;
+        }
         return lacksContext() && (IS_PASSED_ON.isBound() || (isOnThreadOfOthers() && !isOwnTask()));
+    }
+
+    /** Runs code that gets another context, and stays detached if the current thread is. */
+    public static <R, X extends Throwable> R continuing(CallableOp<? extends R, X> code) throws X {
+        return isCurrent() ? IS_CONTINUED.<R, X>call(true, code) : code.call();
     }
 
     /**
@@ -98,7 +109,9 @@ public final class DetachedTasks {
 
     /** Runs code that the program has declared its own. */
     static <R, X extends Throwable> R asOwnWork(CallableOp<? extends R, X> code) throws X {
-        return IS_CARRIED.get() == null ? code.call() : IS_CARRIED.<R, X>call(null, code);
+        var work = Work.current();
+        var own = work.with(IS_CARRIED, null).with(IS_CONTINUED, null);
+        return own.equals(work) ? code.call() : own.<R, X>call(code);
     }
 
     private static boolean lacksContext() {

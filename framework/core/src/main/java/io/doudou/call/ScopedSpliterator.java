@@ -1,5 +1,6 @@
 package io.doudou.call;
 
+import java.lang.ScopedValue.CallableOp;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Consumer;
@@ -38,7 +39,7 @@ final class ScopedSpliterator<T> extends Spliterators.AbstractSpliterator<T> {
     @Override
     public boolean tryAdvance(Consumer<? super T> action) {
         var reader = CallScope.current();
-        return ofCreator(reader).call(() -> values.tryAdvance(in(reader, action)));
+        return forCreator(reader, () -> values.tryAdvance(in(reader, action)));
     }
 
     /**
@@ -47,16 +48,17 @@ final class ScopedSpliterator<T> extends Spliterators.AbstractSpliterator<T> {
     @Override
     public void forEachRemaining(Consumer<? super T> action) {
         var reader = CallScope.current();
-        ofCreator(reader)
-                .call(
-                        () -> {
-                            values.forEachRemaining(in(reader, action));
-                            return this;
-                        });
+        forCreator(
+                reader,
+                () -> {
+                    values.forEachRemaining(in(reader, action));
+                    return true;
+                });
     }
 
-    private CallScope ofCreator(CallScope reader) {
-        return CallState.of(creator).in(reader);
+    /** The creator's caller lets no reader write that may not by itself. */
+    private boolean forCreator(CallScope reader, CallableOp<Boolean, RuntimeException> step) {
+        return DetachedTasks.continuing(() -> CallState.of(creator).in(reader).call(step));
     }
 
     private Consumer<T> in(CallScope reader, Consumer<? super T> action) {

@@ -114,8 +114,7 @@ public final class Tenant {
     /** Like {@link #run}, for work that has a result. A lazy {@code Stream} keeps this tenant. */
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
         var scope = CallScope.current();
-        var own = Attribution.of(scope).withTenant(this).in(scope);
-        return ScopedSpliterator.keeping(own, own.<R, X>call(work));
+        return Attribution.of(scope).withTenant(this).in(scope).<R, X>call(work);
     }
 
     @Override

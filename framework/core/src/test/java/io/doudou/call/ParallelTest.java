@@ -217,6 +217,15 @@ class ParallelTest {
     }
 
     @Test
+    void aLazyStreamOfAScopeKeepsItsTenant() {
+        var ofAcme = Tenant.of("acme").call(CallScope::current);
+        var tenants = ofAcme.call(() -> Stream.of(1).map(_ -> Tenant.current().id()));
+
+        assertThat(Tenant.of("globex").<List<String>, RuntimeException>call(tenants::toList))
+                .containsExactly("acme");
+    }
+
+    @Test
     void theScopesOfOtherCallersAndTenantsDiffer() {
         var ofAda = CallScope.NONE.with(ADA);
 

@@ -13,11 +13,11 @@ import java.sql.SQLException;
 record DetachedWrites(Connections connections, boolean isStrict) implements StatementListener {
 
     private static final String PROBLEM =
-            "this write runs in a task that has not got the context of the code that started it, so"
-                + " a rollback there would not undo it: write on that code's thread, or give the"
-                + " task to Parallel.executor() or Parallel.on(pool); for work of the program"
-                + " itself, or of several requests, use Caller.PROGRAM.run, inside any other"
-                + " caller's run";
+            "this write runs in a task that has not got the context of the code that started it, or"
+                + " in a service that such a task calls, so a rollback there would not undo it:"
+                + " write on that code's thread, or give the task to Parallel.executor() or"
+                + " Parallel.on(pool); for work of the program itself, or of several requests, use"
+                + " Caller.PROGRAM.run, inside any other caller's run";
 
     /** Asks again, because the task's own transaction may have gone on as the program. */
     @Override
