@@ -33,6 +33,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** A task without a context cannot write through a service of its own application either. */
 class DetachedCallsTest {
@@ -102,6 +103,30 @@ class DetachedCallsTest {
         Bounded.joined(runAsync(call(app.client("books"), "write")));
 
         assertThat(postings.countAll()).isEqualTo(4);
+    }
+
+    @Test
+    void aClientThatTheTaskOrAStartActionCreatesIsOfTheProgram() {
+        var late = new AtomicReference<Runnable>();
+        app.afterStart(() -> late.set(call(app.client("books"), "write")));
+        start("0.7.0");
+        Runnable creating = () -> call(app.client("books"), "write").run();
+
+        assertThatThrownBy(() -> inRequest(late.get(), pool)).hasCauseInstanceOf(Fault.class);
+        assertThatThrownBy(() -> inRequest(creating, pool)).hasCauseInstanceOf(Fault.class);
+        assertThat(postings.countAll()).isZero();
+    }
+
+    @Test
+    void aPoolOfStartupGetsAWarning() {
+        start("0.7.0");
+        Bounded.joined(runAsync(call(ofProgram, "read"), pool));
+
+        try (var log = new LogLines(Database.class)) {
+            inRequest(call(ofProgram, "write"), pool);
+            assertThat(log.with("WARNING this write runs in a pool without a context")).hasSize(1);
+        }
+        assertThat(postings.countAll()).isOne();
     }
 
     @Test

@@ -49,6 +49,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.random.RandomGenerator;
@@ -79,6 +80,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     private final Lifecycle lifecycle;
     private final Host host;
     private final ProgramResources resources;
+    private final DetachedCalls detachedCalls;
     private final ScheduledJobs jobs;
     private final AccessControl access;
     private final WarmUp warmUp;
@@ -123,6 +125,7 @@ public final class Application implements AutoCloseable, ServiceClients {
         this.lifecycle = new Lifecycle(connections.registry());
         this.host = Host.current(launch);
         this.resources = new ProgramResources(connections);
+        this.detachedCalls = new DetachedCalls(settings, resources.all());
         var mark = LoginMark.of(launch, memory == null);
         this.access = new AccessControl(plugins.optionsFor(settings), credentials, launch, mark);
         this.warmUp = new WarmUp(launch, resources, connections, plugins.managementExtensions());
@@ -534,7 +537,7 @@ public final class Application implements AutoCloseable, ServiceClients {
      */
     @Override
     public ServiceClient client(String name) {
-        return client(name, server.keepingTasksDetached(name, () -> clientOf(name)));
+        return client(name, () -> clientOf(name));
     }
 
     /**
@@ -559,11 +562,18 @@ public final class Application implements AutoCloseable, ServiceClients {
                 && (others == null || others.hasService(name))) {
             wiring.noteClient(name);
         }
+        Function<String, Client> servers =
+                it -> it.isEmpty() ? client.get() : clientOf(name + "-" + it);
+        if (server.hasStarted() && !DetachedCalls.isCreatedByWork()) {
+            return TypedClient.of(name, servers, settings, ticker);
+        }
         return TypedClient.of(
                 name,
-                server -> server.isEmpty() ? client.get() : clientOf(name + "-" + server),
+                servers.andThen(
+                        it -> server.client(name) == null ? it : DetachedCalls.inProcess(it)),
                 settings,
-                ticker);
+                ticker,
+                detachedCalls::checkRandomKey);
     }
 
     private Client clientOf(String name) {

@@ -2,8 +2,6 @@ package io.doudou.app;
 
 import io.doudou.app.feature.Feature;
 import io.doudou.app.feature.ServerPlan;
-import io.doudou.call.CallScope;
-import io.doudou.call.DetachedTasks;
 import io.doudou.figure.Metric;
 import io.doudou.http.HttpOptions;
 import io.doudou.http.Invocation;
@@ -30,7 +28,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
-import java.util.function.Supplier;
 
 /** Serves requests: on the ports, over a transport, and from callers in this process. */
 final class Server implements Feature {
@@ -113,23 +110,6 @@ final class Server implements Feature {
     /** The client for calls that stay in the process; null if those of the service do not. */
     @Nullable Client client(String service) {
         return clients.get(service);
-    }
-
-    /**
-     * A call within the process joins its caller's transaction. So a task that has lost its own may
-     * not write through one either. That spares a client which a test creates after the start.
-     */
-    Supplier<Client> keepingTasksDetached(String service, Supplier<Client> plain) {
-        if (hasStarted() && CallScope.current().requestId().isEmpty()) {
-            return plain;
-        }
-        return () -> {
-            var client = plain.get();
-            return clients.containsKey(service)
-                    ? (request, limit, shape) ->
-                            DetachedTasks.continuing(() -> client.send(request, limit, shape))
-                    : client;
-        };
     }
 
     /**

@@ -38,7 +38,7 @@ public final class DetachedTasks {
     /** A scope that was taken from running work, and bound on a thread that had none. */
     private static final Work.Key<Boolean> IS_CARRIED = new Work.Key<>();
 
-    /** Work that such a task has entered, and that has a context of its own. */
+    /** Work that such a task has entered with another context; false for a pool of startup. */
     private static final Work.Key<Boolean> IS_CONTINUED = new Work.Key<>();
 
     private static final String TIMER_OF_FUTURES = "java.util.concurrent.DelayScheduler";
@@ -60,7 +60,7 @@ public final class DetachedTasks {
      * by hand changes nothing, because it lacks later transactions; {@link Caller#PROGRAM} does.
      */
     public static boolean isCurrent() {
-        if (IS_CONTINUED.get() != null) {
+        if (Boolean.TRUE.equals(IS_CONTINUED.get())) {
             return true;
         }
         return lacksContext() && (IS_PASSED_ON.isBound() || (isOnThreadOfOthers() && !isOwnTask()));
@@ -68,7 +68,10 @@ public final class DetachedTasks {
 
     /** Runs code that gets another context, and stays detached if the current thread is. */
     public static <R, X extends Throwable> R continuing(CallableOp<? extends R, X> code) throws X {
-        return isCurrent() ? IS_CONTINUED.<R, X>call(true, code) : code.call();
+        boolean isDetached = isCurrent();
+        return isDetached || isInPoolOfStartup()
+                ? IS_CONTINUED.<R, X>call(isDetached, code)
+                : code.call();
     }
 
     /**
@@ -76,6 +79,9 @@ public final class DetachedTasks {
      * at startup. It may be one of a request, or the program's own.
      */
     public static boolean isInPoolOfStartup() {
+        if (Boolean.FALSE.equals(IS_CONTINUED.get())) {
+            return true;
+        }
         return !Thread.currentThread().isVirtual()
                 && lacksContext()
                 && STACK.walk(frames -> frames.map(StackFrame::getClassName).anyMatch(POOL::equals))

@@ -1,9 +1,16 @@
 package io.doudou.call;
 
 import java.lang.ScopedValue.CallableOp;
+import java.util.Iterator;
+import java.util.Optional;
+import java.util.PrimitiveIterator;
 import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Consumer;
+import java.util.stream.BaseStream;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
@@ -20,12 +27,34 @@ final class ScopedSpliterator<T> extends Spliterators.AbstractSpliterator<T> {
     }
 
     /** Returns the result of work in a scope. If it is a stream of the JDK, it keeps that scope. */
-    @SuppressWarnings("unchecked") // The JDK's classes are hidden, so R is at most Stream.
+    @SuppressWarnings("unchecked") // The JDK's classes are hidden, so R is at most their interface.
     static <R> R keeping(CallScope scope, R result) {
-        return result instanceof Stream<?> stream
-                        && stream.getClass().getModule().equals(Stream.class.getModule())
-                ? (R) scoped(stream, scope)
-                : result;
+        if (result == null || !result.getClass().getModule().equals(Stream.class.getModule())) {
+            return result;
+        }
+        return (R) keepingOfJdk(scope, result);
+    }
+
+    private static Object keepingOfJdk(CallScope scope, Object result) {
+        return switch (result) {
+            case Stream<?> stream -> scoped(stream, scope);
+            case IntStream stream -> scoped(stream.boxed(), scope).mapToInt(it -> it);
+            case LongStream stream -> scoped(stream.boxed(), scope).mapToLong(it -> it);
+            case DoubleStream stream -> scoped(stream.boxed(), scope).mapToDouble(it -> it);
+            case Optional<?> optional when optional.orElse(null) instanceof BaseStream<?, ?> ->
+                    optional.map(it -> keeping(scope, it));
+            case Iterator<?> values when isOfStream(values) ->
+                    Spliterators.iterator(
+                            new ScopedSpliterator<>(
+                                    Spliterators.spliteratorUnknownSize(values, ORDERED), scope));
+            default -> result;
+        };
+    }
+
+    /** That of a collection computes nothing, and may remove. */
+    private static boolean isOfStream(Iterator<?> values) {
+        return values.getClass().getNestHost().equals(Spliterators.class)
+                && !(values instanceof PrimitiveIterator<?, ?>);
     }
 
     private static <T> Stream<T> scoped(Stream<T> stream, CallScope scope) {

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -223,6 +224,22 @@ class ParallelTest {
 
         assertThat(Tenant.of("globex").<List<String>, RuntimeException>call(tenants::toList))
                 .containsExactly("acme");
+    }
+
+    @Test
+    void otherLazyResultsKeepTheirCreatorToo() {
+        var numbers = ADA.call(() -> IntStream.of(0).map(_ -> Caller.current().name().charAt(0)));
+        var optional = ADA.call(() -> Optional.of(Stream.of(1).map(_ -> Caller.current())));
+        var iterator = ADA.call(() -> Stream.of(1).map(_ -> Caller.current()).iterator());
+        var ofList = List.of(1).listIterator();
+
+        BOB.run(
+                () -> {
+                    assertThat(numbers.sum()).isEqualTo('a');
+                    assertThat(optional.orElseThrow()).containsExactly(ADA);
+                    assertThat(iterator).toIterable().containsExactly(ADA);
+                    assertThat((Object) ADA.call(() -> ofList)).isSameAs(ofList);
+                });
     }
 
     @Test

@@ -280,7 +280,6 @@ public final class DoudouProcessor extends AbstractProcessor {
             boolean needsContext = StricterRule.CONTEXT_OF_THREADS.binds(defaults);
             new ForeignStages(processingEnv, needsContext).watch();
             new CarriedCallers(processingEnv, needsContext).watch();
-            new RepeatedCalls(processingEnv, needsContext).watch();
             new UnorderedReceivers(processingEnv, StricterRule.CONSISTENT_EVENTS.binds(defaults))
                     .watch();
         } catch (IllegalArgumentException | LinkageError otherCompiler) {

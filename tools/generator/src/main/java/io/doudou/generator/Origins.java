@@ -92,10 +92,19 @@ final class Origins {
         return pool.filter(it -> !isOwnExecutor(it) && !isDeclaredWithParallel(it)).isPresent();
     }
 
+    /** A constructor may do so too. */
     private boolean isDeclaredWithParallel(TreePath name) {
         return scanner.trees.getElement(name) instanceof VariableElement variable
                 && scanner.trees.getTree(variable) instanceof VariableTree declaration
-                && String.valueOf(declaration.getInitializer()).contains("Parallel.");
+                && (String.valueOf(declaration.getInitializer()).contains("Parallel.")
+                        || (variable.getKind().isField() && isAssignedParallel(variable)));
+    }
+
+    private boolean isAssignedParallel(VariableElement field) {
+        var name = Pattern.quote(field.getSimpleName().toString());
+        return Pattern.compile("(?m)(^\\s*|\\bthis\\.)" + name + " = [\\w.]*Parallel\\.")
+                .matcher(String.valueOf(scanner.trees.getTree(field.getEnclosingElement())))
+                .find();
     }
 
     private boolean isOwnExecutor(TreePath executor) {

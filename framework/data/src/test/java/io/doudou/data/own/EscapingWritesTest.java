@@ -18,7 +18,10 @@ class EscapingWritesTest {
             abstract class Desk {
                 abstract Dao<?, Long> rooms();
                 final ExecutorService kept = io.doudou.call.Parallel.executor();
+                final ExecutorService given;
                 Audit audit;
+
+                Desk(ExecutorService pool) { given = io.doudou.call.Parallel.on(pool); }
 
                 static class Audit { Database database; void note() {} }
 
@@ -106,6 +109,7 @@ class EscapingWritesTest {
                                 inTransaction(
                                         "io.doudou.call.Parallel.on(pool).execute(audit::note);"),
                                 inTransaction("CompletableFuture.runAsync(audit::note, kept);"),
+                                inTransaction("given.execute(audit::note);"),
                                 inTransaction("pool.execute(() -> rooms().get(1L));"),
                                 "pool.execute(audit::note);"))
                 .isEmpty();

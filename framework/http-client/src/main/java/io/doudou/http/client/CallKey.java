@@ -12,6 +12,7 @@ import io.doudou.http.wire.ScopeHeaders;
 
 import java.util.LinkedHashMap;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -19,15 +20,14 @@ import java.util.function.Supplier;
  * Gives a call of a method with {@link io.doudou.service.Once} the key of all its attempts.
  *
  * @param given by the program; empty if the client chooses it
+ * @param beforeRandom gets the name of a call that has no attempt around it, and may refuse it
  */
-record CallKey(String given) {
-
-    static final CallKey RANDOM = new CallKey("");
+record CallKey(String given, Consumer<String> beforeRandom) {
 
     static CallKey of(String given) {
         try {
             var _ = IdempotencyKey.parse(given);
-            return new CallKey(given);
+            return new CallKey(given, _ -> {});
         } catch (Fault invalid) {
             throw new IllegalArgumentException(invalid.detail(), invalid);
         }
@@ -49,8 +49,7 @@ record CallKey(String given) {
     }
 
     /** Sends a request. If it lacks its key, that follows from the work around it, or is random. */
-    static NodeResponse send(
-            String service, Outgoing request, Call call, Supplier<NodeResponse> sending) {
+    NodeResponse send(String service, Outgoing request, Call call, Supplier<NodeResponse> sending) {
         if ((request.idempotent() && !call.isOnce())
                 || request.headers().get(IdempotencyKey.HEADER) != null) {
             return sending.get();
@@ -59,6 +58,9 @@ record CallKey(String given) {
         if (!call.isOnce()) {
             outer.ifPresent(it -> it.noteUnsafeCall(request.name() + " of " + service));
             return sending.get();
+        }
+        if (outer.isEmpty()) {
+            beforeRandom.accept(request.name() + " of " + service);
         }
         Function<String, NodeResponse> withKey =
                 key -> {

@@ -29,6 +29,7 @@ import io.doudou.work.Cancellation;
 import org.jspecify.annotations.Nullable;
 
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -99,6 +100,16 @@ public final class TypedClient implements ServiceClient {
      */
     public static TypedClient of(
             String service, Function<String, Client> servers, Settings settings, Ticker ticker) {
+        return of(service, servers, settings, ticker, _ -> {});
+    }
+
+    /** The same, with a check of each call that would get a random idempotency key. */
+    public static TypedClient of(
+            String service,
+            Function<String, Client> servers,
+            Settings settings,
+            Ticker ticker,
+            Consumer<String> beforeRandomKey) {
         return new TypedClient(
                 new ThirdPartyMetadata(service, settings),
                 new InterfaceDifferences(service, settings),
@@ -110,7 +121,7 @@ public final class TypedClient implements ServiceClient {
                 Clients.limits(settings).responseBytesMax(),
                 ticker,
                 null,
-                CallKey.RANDOM,
+                new CallKey("", beforeRandomKey),
                 false);
     }
 
@@ -331,8 +342,7 @@ public final class TypedClient implements ServiceClient {
         if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
             Cancellation.noteWrite();
         }
-        return CallKey.send(
-                metadata.service(), request, call, () -> sendWithKey(call, request, shape));
+        return key.send(metadata.service(), request, call, () -> sendWithKey(call, request, shape));
     }
 
     private NodeResponse sendWithKey(Call call, Outgoing request, NodeResponse.Shape shape) {

@@ -1,0 +1,105 @@
+package program;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import static java.util.concurrent.CompletableFuture.runAsync;
+
+import io.doudou.app.Application;
+import io.doudou.call.Caller;
+import io.doudou.call.Parallel;
+import io.doudou.data.Bounded;
+import io.doudou.data.Databases;
+import io.doudou.data.Dialect;
+import io.doudou.data.inbox.Inbox;
+import io.doudou.http.Call;
+import io.doudou.http.Response;
+import io.doudou.http.Route;
+import io.doudou.http.Routes;
+import io.doudou.http.ServiceClient;
+import io.doudou.option.Settings;
+import io.doudou.testkit.LogLines;
+
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** A task without a context would give a call a new key in each attempt of its starter. */
+class RepeatedCallsTest {
+
+    private static final String PROBLEM = "would repeat the call";
+
+    @AutoClose private final Application bank = Application.onFreePort(Settings.none());
+    @AutoClose private Application shop;
+    private final AtomicInteger payments = new AtomicInteger();
+
+    private ServiceClient clientOfShop(String defaults) {
+        var pay =
+                Route.of(
+                        "Pay",
+                        "POST",
+                        "/pay",
+                        _ -> {
+                            payments.incrementAndGet();
+                            return Response.noContent();
+                        });
+        bank.serve(Routes.of("bank", getClass()).route(pay)).start();
+        var environment = Map.of("BANK", bank.address(), "GDD_DEFAULTS", defaults);
+        shop =
+                Application.onFreePort(
+                        Settings.load(new String[0], environment, Path.of("no-such-folder")));
+        return shop.client("bank");
+    }
+
+    private void addInbox() {
+        shop.use(Inbox.of(shop.use(Databases.withDefaults("0.7.0", Databases.create(Dialect.H2)))));
+    }
+
+    private static Runnable payment(ServiceClient client) {
+        return () -> client.none(Call.of("Pay", "POST", "/pay").once());
+    }
+
+    @Test
+    void theCallIsRefusedAndLogged() {
+        var payment = payment(clientOfShop("0.7.0"));
+        addInbox();
+
+        try (var log = new LogLines(Application.class)) {
+            assertThatThrownBy(() -> Bounded.joined(runAsync(payment)))
+                    .hasStackTraceContaining(PROBLEM);
+            assertThat(log.with(PROBLEM)).singleElement().asString().startsWith("SEVERE");
+        }
+        assertThat(payments).hasValue(0);
+    }
+
+    @Test
+    void itIsSentWithoutAnInboxWithAContextOrWithAKey() {
+        var client = clientOfShop("0.7.0");
+        var payment = payment(client);
+        Bounded.joined(runAsync(payment));
+        addInbox();
+
+        payment.run();
+        Bounded.joined(runAsync(payment, Parallel.executor()));
+        Bounded.joined(runAsync(() -> Caller.PROGRAM.run(payment)));
+        Bounded.joined(runAsync(payment(client.withIdempotencyKey("order-2027-0001-payment"))));
+
+        assertThat(payments).hasValue(5);
+    }
+
+    @Test
+    void theDefaultsOfTheLastReleaseWarnOnce() {
+        var payment = payment(clientOfShop("0.6.0"));
+        addInbox();
+
+        try (var log = new LogLines(Application.class)) {
+            Bounded.joined(runAsync(payment));
+            Bounded.joined(runAsync(payment));
+            assertThat(log.with(PROBLEM)).singleElement().asString().startsWith("WARNING");
+        }
+        assertThat(payments).hasValue(2);
+    }
+}
