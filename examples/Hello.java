@@ -1,4 +1,4 @@
-// DEFAULTS 0.7.0
+// DEFAULTS 0.8.0
 import io.doudou.app.Application;
 import io.doudou.service.Service;
 

@@ -7,7 +7,7 @@
 
   <groupId>io.doudou.examples</groupId>
   <artifactId>examples</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Doudou examples</name>
 

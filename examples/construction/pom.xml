@@ -8,7 +8,7 @@
   <parent>
     <groupId>io.doudou</groupId>
     <artifactId>doudou-parent</artifactId>
-    <version>0.7.0-SNAPSHOT</version>
+    <version>0.8.0-SNAPSHOT</version>
     <relativePath>../../release/parent/pom.xml</relativePath>
   </parent>
 
@@ -17,7 +17,7 @@
   <name>Example: construction</name>
 
   <properties>
-    <doudou.defaults>0.7.0</doudou.defaults>
+    <doudou.defaults>0.8.0</doudou.defaults>
     <avaje.inject.version>12.4</avaje.inject.version>
     <micrometer.version>1.18.0</micrometer.version>
     <micrometer.tracing.version>1.8.0</micrometer.tracing.version>

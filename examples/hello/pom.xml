@@ -9,7 +9,7 @@
     <!-- region: parent -->
     <groupId>io.doudou</groupId>
     <artifactId>doudou-parent</artifactId>
-    <version>0.7.0-SNAPSHOT</version>
+    <version>0.8.0-SNAPSHOT</version>
     <!-- endregion -->
     <relativePath>../../release/parent/pom.xml</relativePath>
   </parent>
@@ -19,7 +19,7 @@
   <name>Example: hello</name>
 
   <properties>
-    <doudou.defaults>0.7.0</doudou.defaults>
+    <doudou.defaults>0.8.0</doudou.defaults>
     <doudou.main>hello.Hello</doudou.main>
   </properties>
 

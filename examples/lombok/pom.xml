@@ -8,7 +8,7 @@
   <parent>
     <groupId>io.doudou</groupId>
     <artifactId>doudou-parent</artifactId>
-    <version>0.7.0-SNAPSHOT</version>
+    <version>0.8.0-SNAPSHOT</version>
     <relativePath>../../release/parent/pom.xml</relativePath>
   </parent>
 
@@ -17,7 +17,7 @@
   <name>Example: lombok</name>
 
   <properties>
-    <doudou.defaults>0.7.0</doudou.defaults>
+    <doudou.defaults>0.8.0</doudou.defaults>
     <doudou.main>shelf.Shelf</doudou.main>
     <lombok.version>1.18.48</lombok.version>
     <mapstruct.version>1.6.3</mapstruct.version>

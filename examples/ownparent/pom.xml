@@ -7,13 +7,13 @@
 
   <groupId>io.doudou.examples</groupId>
   <artifactId>example-ownparent</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <name>Example: ownparent</name>
 
   <!-- region: versions -->
   <properties>
-    <doudou.version>0.7.0-SNAPSHOT</doudou.version>
-    <doudou.defaults>0.7.0</doudou.defaults>
+    <doudou.version>0.8.0-SNAPSHOT</doudou.version>
+    <doudou.defaults>0.8.0</doudou.defaults>
     <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
   </properties>

@@ -3,7 +3,7 @@
   <parent>
     <groupId>io.doudou</groupId>
     <artifactId>doudou-parent</artifactId>
-    <version>0.7.0-SNAPSHOT</version>
+    <version>0.8.0-SNAPSHOT</version>
     <relativePath>../../release/parent/pom.xml</relativePath>
   </parent>
 
@@ -17,7 +17,7 @@
   </licenses>
 
   <properties>
-    <doudou.defaults>0.7.0</doudou.defaults>
+    <doudou.defaults>0.8.0</doudou.defaults>
     <doudou.system>true</doudou.system>
   </properties>
 

@@ -11,7 +11,7 @@
 
   <groupId>io.doudou</groupId>
   <artifactId>doudou-parent</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Doudou parent</name>
   <description>The parent POM of a Doudou service: compiler, annotation processor, tests and packaging.</description>
@@ -23,7 +23,7 @@
   </licenses>
 
   <properties>
-    <doudou.version>0.7.0-SNAPSHOT</doudou.version>
+    <doudou.version>0.8.0-SNAPSHOT</doudou.version>
     <!-- The release whose defaults the project has. "doudou svc init" sets it, and "doudou upgrade" raises it.
          A project that keeps this value has the rules of 0.1.0, and is told so when it starts. -->
     <doudou.defaults>0.1.0-unnamed</doudou.defaults>

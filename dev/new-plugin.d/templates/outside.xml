@@ -13,7 +13,7 @@
 
   <groupId>sample</groupId>
   <artifactId>doudou-sample</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <name>Doudou Sample</name>
   <description>KINDS on Sample.</description>
 

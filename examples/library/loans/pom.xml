@@ -8,7 +8,7 @@
   <parent>
     <groupId>io.doudou.examples</groupId>
     <artifactId>library</artifactId>
-    <version>0.7.0-SNAPSHOT</version>
+    <version>0.8.0-SNAPSHOT</version>
   </parent>
 
   <artifactId>library-loans</artifactId>

@@ -7,7 +7,7 @@
 
   <groupId>io.doudou</groupId>
   <artifactId>doudou-benchmarks-eureka</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <name>Doudou benchmarks: Eureka</name>
   <description>A server of Eureka; not shipped.</description>
 

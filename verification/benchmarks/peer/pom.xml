@@ -10,7 +10,7 @@
 
   <groupId>io.doudou</groupId>
   <artifactId>doudou-benchmarks-peer</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <name>Doudou benchmarks: Vert.x</name>
   <description>A service on Vert.x web to compare with; not shipped.</description>
 

@@ -7,7 +7,7 @@
 
   <groupId>io.doudou</groupId>
   <artifactId>doudou-interop-spring</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <name>Doudou interoperability: Spring</name>
   <description>A Spring Boot program that exchanges events with Doudou; not shipped.</description>
 

@@ -7,7 +7,7 @@
 
   <groupId>io.doudou</groupId>
   <artifactId>doudou-interop-springdoc</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <name>Doudou interoperability: springdoc</name>
   <description>A Spring Boot service whose OpenAPI document springdoc generates; not shipped.</description>
 

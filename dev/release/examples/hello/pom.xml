@@ -11,7 +11,7 @@
 
   <properties>
     <!-- region: defaults -->
-    <doudou.defaults>0.7.0</doudou.defaults>
+    <doudou.defaults>0.8.0</doudou.defaults>
     <!-- endregion -->
     <doudou.main>hello.Hello</doudou.main>
   </properties>
@@ -20,7 +20,7 @@
   <parent>
     <groupId>io.doudou</groupId>
     <artifactId>doudou-parent</artifactId>
-    <version>0.7.0</version>
+    <version>0.8.0</version>
   </parent>
 
   <dependencies>

@@ -7,7 +7,7 @@
 
   <groupId>io.doudou</groupId>
   <artifactId>doudou-benchmarks-spring-gateway</artifactId>
-  <version>0.7.0-SNAPSHOT</version>
+  <version>0.8.0-SNAPSHOT</version>
   <name>Doudou benchmarks: Spring Cloud Gateway</name>
   <description>A gateway on Spring; not shipped.</description>
 

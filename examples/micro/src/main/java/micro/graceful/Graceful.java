@@ -10,7 +10,7 @@ import micro.greeter.GreeterRoutes;
  * registry, new calls go elsewhere, and running ones have {@code GDD_GRACE_TIMEOUT} to finish.
  *
  * <pre>{@code
- * java -cp target/example-micro-0.7.0-SNAPSHOT.jar micro.graceful.Graceful
+ * java -cp target/example-micro-0.8.0-SNAPSHOT.jar micro.graceful.Graceful
  * curl -d '{"name":"John"}' -H 'Content-Type: application/json' 127.0.0.1:6060/hello
  * }</pre>
  */

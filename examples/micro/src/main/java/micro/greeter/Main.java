@@ -11,8 +11,8 @@ import java.util.Arrays;
  * Runs the service, or its client if the first argument is {@code --client}.
  *
  * <pre>{@code
- * java -jar target/example-micro-0.7.0-SNAPSHOT.jar --registry mdns
- * java -jar target/example-micro-0.7.0-SNAPSHOT.jar --client --registry mdns
+ * java -jar target/example-micro-0.8.0-SNAPSHOT.jar --registry mdns
+ * java -jar target/example-micro-0.8.0-SNAPSHOT.jar --client --registry mdns
  * }</pre>
  */
 public final class Main {

@@ -13,7 +13,7 @@ import micro.greeter.GreeterRoutes;
  * calls that they make and the events that they publish.
  *
  * <pre>{@code
- * java -cp target/example-micro-0.7.0-SNAPSHOT.jar micro.metadata.Metadata
+ * java -cp target/example-micro-0.8.0-SNAPSHOT.jar micro.metadata.Metadata
  * }</pre>
  */
 public final class Metadata {

@@ -11,7 +11,7 @@ import micro.pubsub.Events.Said;
  * get the events too.
  *
  * <pre>{@code
- * java -cp target/example-micro-0.7.0-SNAPSHOT.jar micro.pubsub.PubSub
+ * java -cp target/example-micro-0.8.0-SNAPSHOT.jar micro.pubsub.PubSub
  * }</pre>
  */
 public final class PubSub {

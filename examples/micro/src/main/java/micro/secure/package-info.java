@@ -4,8 +4,8 @@
  * certificate, the client checks it and the name in it.
  *
  * <pre>{@code
- * java -jar target/example-micro-0.7.0-SNAPSHOT.jar --env secure
- * java -jar target/example-micro-0.7.0-SNAPSHOT.jar --client --env secure
+ * java -jar target/example-micro-0.8.0-SNAPSHOT.jar --env secure
+ * java -jar target/example-micro-0.8.0-SNAPSHOT.jar --client --env secure
  * }</pre>
  */
 @NullMarked

@@ -13,7 +13,7 @@ import micro.greeter.GreeterClient;
  * Server}s before.
  *
  * <pre>{@code
- * java -cp target/example-micro-0.7.0-SNAPSHOT.jar micro.selector.DataCenter --registry mdns
+ * java -cp target/example-micro-0.8.0-SNAPSHOT.jar micro.selector.DataCenter --registry mdns
  * }</pre>
  */
 public final class DataCenter {

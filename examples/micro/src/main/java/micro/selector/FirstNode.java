@@ -16,7 +16,7 @@ import java.util.Set;
  * for this call or are unhealthy. This one always picks the first.
  *
  * <pre>{@code
- * java -cp target/example-micro-0.7.0-SNAPSHOT.jar micro.selector.FirstNode --registry mdns
+ * java -cp target/example-micro-0.8.0-SNAPSHOT.jar micro.selector.FirstNode --registry mdns
  * }</pre>
  */
 public final class FirstNode {

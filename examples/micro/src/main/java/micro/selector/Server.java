@@ -9,7 +9,7 @@ import micro.greeter.GreeterRoutes;
  * A greeter that says which node it is. Start two on one machine:
  *
  * <pre>{@code
- * JAR=target/example-micro-0.7.0-SNAPSHOT.jar
+ * JAR=target/example-micro-0.8.0-SNAPSHOT.jar
  * java -cp $JAR micro.selector.Server --registry mdns --port 6061 --node-metadata datacenter=local
  * java -cp $JAR micro.selector.Server --registry mdns --port 6062 --node-metadata datacenter=far
  * }</pre>

@@ -11,7 +11,7 @@ import micro.greeter.GreeterRoutes;
  * becomes too large, {@link Farewell} moves into another, and no caller notices.
  *
  * <pre>{@code
- * java -cp target/example-micro-0.7.0-SNAPSHOT.jar micro.several.Several
+ * java -cp target/example-micro-0.8.0-SNAPSHOT.jar micro.several.Several
  * }</pre>
  */
 public final class Several {

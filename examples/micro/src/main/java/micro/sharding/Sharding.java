@@ -17,7 +17,7 @@ import java.util.List;
  * first.
  *
  * <pre>{@code
- * java -cp target/example-micro-0.7.0-SNAPSHOT.jar micro.sharding.Sharding --registry mdns
+ * java -cp target/example-micro-0.8.0-SNAPSHOT.jar micro.sharding.Sharding --registry mdns
  * }</pre>
  */
 public final class Sharding {

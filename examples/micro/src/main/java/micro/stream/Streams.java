@@ -8,7 +8,7 @@ import io.doudou.stream.Source;
  * reader reads; the reader closes it, which also ends the other side.
  *
  * <pre>{@code
- * java -cp target/example-micro-0.7.0-SNAPSHOT.jar micro.stream.Streams
+ * java -cp target/example-micro-0.8.0-SNAPSHOT.jar micro.stream.Streams
  * }</pre>
  */
 public final class Streams implements Streamer {

@@ -19,7 +19,7 @@ import micro.greeter.GreeterRoutes;
  * in-process.
  *
  * <pre>{@code
- * java -cp target/example-micro-0.7.0-SNAPSHOT.jar micro.wrapper.Wrapper
+ * java -cp target/example-micro-0.8.0-SNAPSHOT.jar micro.wrapper.Wrapper
  * }</pre>
  */
 public final class Wrapper {

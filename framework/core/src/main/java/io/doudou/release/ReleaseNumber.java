@@ -12,7 +12,7 @@ public record ReleaseNumber(int major, int minor, int patch) implements Comparab
     private static final Pattern VERSION =
             Pattern.compile("(\\d{1,9})\\.(\\d{1,9})(?:\\.(\\d{1,9}))?(?:-[\\w.-]+)?");
 
-    /** The numbers of {@code 0.2}, {@code 0.2.0} or {@code 0.7.0-SNAPSHOT}; else empty. */
+    /** The numbers of {@code 0.2}, {@code 0.2.0} or {@code 0.8.0-SNAPSHOT}; else empty. */
     public static Optional<ReleaseNumber> of(String version) {
         var match = VERSION.matcher(version);
         if (!match.matches()) {

@@ -28,7 +28,7 @@ class SettingsFilesTest {
     @BeforeEach
     void create() throws IOException {
         write(".env", "GDD_OUTSIDE=1\nOTHER=1");
-        write("shop/pom.xml", "<doudou.defaults>0.7.0</doudou.defaults>");
+        write("shop/pom.xml", "<doudou.defaults>0.8.0</doudou.defaults>");
         write("shop/.env", "GDD_KEYS=made-up\nA=shared");
         write(ORDERS + "/.env", "A=own\nB=own");
     }
@@ -63,7 +63,7 @@ class SettingsFilesTest {
 
     @Test
     void anOldProjectKeepsItsSettingsAndIsToldTheNamesThatItMisses() throws IOException {
-        write("shop/pom.xml", "<!--\n<doudou.defaults>0.7.0</doudou.defaults> -->");
+        write("shop/pom.xml", "<!--\n<doudou.defaults>0.8.0</doudou.defaults> -->");
 
         assertThat(in(ORDERS).has(KEYS)).isFalse();
         assertThat(warnings(in(ORDERS)))

@@ -45,8 +45,8 @@ class DoudouJarsTest {
                 .isPresent();
         assertThat(
                         conflict(
-                                stamped("core", "0.7.0-SNAPSHOT", "bbbb"),
-                                stamped("app", "0.7.0-SNAPSHOT", "aaaa")))
+                                stamped("core", "0.8.0-SNAPSHOT", "bbbb"),
+                                stamped("app", "0.8.0-SNAPSHOT", "aaaa")))
                 .isEmpty();
     }
 

@@ -81,7 +81,7 @@ class AddTest {
 
     @Test
     void aNewProjectAddsToTheSettingsOfItsRepositoryAndOverridesNone() throws IOException {
-        var shop = pom("shop", "<properties><doudou.defaults>0.7.0</doudou.defaults></properties>");
+        var shop = pom("shop", "<properties><doudou.defaults>0.8.0</doudou.defaults></properties>");
         Files.createDirectory(root.resolve(".git"));
         Files.writeString(root.resolve(".env"), "GDD_BROKER=nats\n");
 

@@ -147,7 +147,7 @@ class CheckoutTest {
                 """
                 sleep 1.5
                 echo '[INFO] Compiled'
-                echo '[INFO] Building Doudou data 0.7.0-SNAPSHOT   [2/2]'
+                echo '[INFO] Building Doudou data 0.8.0-SNAPSHOT   [2/2]'
                 """);
 
         assertThat(run("version"))

@@ -23,7 +23,7 @@ record FrameworksBench(Plan plan, Report report) {
                             "doudou",
                             List.of(
                                     "-jar",
-                                    "examples/hello/target/example-hello-0.7.0-SNAPSHOT.jar"),
+                                    "examples/hello/target/example-hello-0.8.0-SNAPSHOT.jar"),
                             List.of("-cp", PostgresProcess.DATA_JAR, "databench.Requests")),
                     Framework.peer("quarkus", "quarkus-app/quarkus-run.jar"),
                     Framework.peer("micronaut", "hello.jar"),

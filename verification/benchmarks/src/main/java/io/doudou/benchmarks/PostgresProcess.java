@@ -7,7 +7,7 @@ import java.util.List;
 record PostgresProcess(Process host, String url) implements AutoCloseable {
 
     static final String DATA_JAR =
-            "verification/benchmarks/data/target/doudou-benchmarks-data-0.7.0-SNAPSHOT.jar";
+            "verification/benchmarks/data/target/doudou-benchmarks-data-0.8.0-SNAPSHOT.jar";
 
     static PostgresProcess start() throws IOException {
         var command =

@@ -17,7 +17,7 @@ import java.util.Optional;
 class ProgramFolderTest {
 
     private static final String MAIN = "<doudou.main>shop.Main</doudou.main>";
-    private static final String CURRENT = "<doudou.defaults>0.7.0</doudou.defaults>";
+    private static final String CURRENT = "<doudou.defaults>0.8.0</doudou.defaults>";
 
     @TempDir private Path root;
 

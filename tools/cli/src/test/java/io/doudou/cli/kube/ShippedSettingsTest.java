@@ -46,7 +46,7 @@ class ShippedSettingsTest {
                 .contains(
                         "../.env sets SHOP_GREETING, but", "../.env.prod sets GDD_LOG_LEVEL, but");
 
-        Files.writeString(folder.resolve("pom.xml"), "<doudou.defaults>0.7.0</doudou.defaults>");
+        Files.writeString(folder.resolve("pom.xml"), "<doudou.defaults>0.8.0</doudou.defaults>");
 
         assertThat(new PodSettings(users, PROD).shipped())
                 .isEqualTo(
