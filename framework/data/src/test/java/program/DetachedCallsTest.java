@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.concurrent.CompletableFuture.runAsync;
+import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.doudou.app.Application;
 import io.doudou.call.CallScope;
@@ -27,6 +28,8 @@ import io.doudou.testkit.LogLines;
 
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -118,13 +121,38 @@ class DetachedCallsTest {
     }
 
     @Test
-    void aPoolOfStartupGetsAWarning() {
+    void aPoolOfStartupAndALateClientAreRefusedToo() {
+        start("0.8.0");
+        Bounded.joined(runAsync(call(ofProgram, "read"), pool));
+        var late = call(clientOfMain(), "write");
+
+        assertThatThrownBy(() -> inRequest(call(ofProgram, "write"), pool))
+                .hasCauseInstanceOf(Fault.class);
+        assertThatThrownBy(() -> inRequest(late, ForkJoinPool.commonPool()))
+                .hasCauseInstanceOf(Fault.class);
+        assertThat(postings.countAll()).isZero();
+
+        late.run();
+        Bounded.joined(runAsync(call(app.client("books"), "write"), pool));
+        assertThat(postings.countAll()).isEqualTo(2);
+    }
+
+    /** Created on a thread that runs no test. */
+    private ServiceClient clientOfMain() {
+        return Bounded.joined(supplyAsync(() -> app.client("books"), Thread::startVirtualThread));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void earlierDefaultsWarnOfThem(boolean isLate) {
         start("0.7.0");
         Bounded.joined(runAsync(call(ofProgram, "read"), pool));
 
         try (var log = new LogLines(Database.class)) {
-            inRequest(call(ofProgram, "write"), pool);
-            assertThat(log.with("WARNING this write runs in a pool without a context")).hasSize(1);
+            inRequest(
+                    call(isLate ? clientOfMain() : ofProgram, "write"),
+                    isLate ? ForkJoinPool.commonPool() : pool);
+            assertThat(log.with(REFUSAL)).singleElement().asString().matches("WARNING .*0.8.0.*");
         }
         assertThat(postings.countAll()).isOne();
     }

@@ -2,6 +2,7 @@ package program;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import static java.util.concurrent.CompletableFuture.runAsync;
 
@@ -252,12 +253,13 @@ class DetachedTasksTest {
 
     @Test
     void threadsOfStartupWriteWithoutAWord() {
-        open("0.7.0");
+        open("0.8.0");
         database.transaction(write::run);
 
-        try (var log = new LogLines(Database.class)) {
-            run(write, pool);
-            run(() -> ADA.run(write), pool);
+        try (var log = new LogLines(Database.class);
+                var threadPerTask = Executors.newVirtualThreadPerTaskExecutor()) {
+            run(write, threadPerTask);
+            run(() -> ADA.run(write), task -> Thread.ofPlatform().start(task));
             Caller.PROGRAM.run(() -> run(write, Thread::startVirtualThread));
 
             assertThat(log.with(REFUSAL)).isEmpty();
@@ -265,21 +267,79 @@ class DetachedTasksTest {
         assertThat(postings.countAll()).isEqualTo(4);
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"fixed", "virtual", "scheduled", "stealing"})
+    void aPoolOfStartupMayReadButNotWrite(String kind) {
+        open("0.8.0");
+        Runnable parallel = () -> run(write, Parallel.executor());
+
+        try (var threads =
+                switch (kind) {
+                    case "fixed" -> Executors.newFixedThreadPool(1);
+                    case "virtual" -> Executors.newFixedThreadPool(1, Thread.ofVirtual().factory());
+                    case "scheduled" -> Executors.newScheduledThreadPool(1);
+                    default -> Executors.newWorkStealingPool(1);
+                }) {
+            run(postings::countAll, threads);
+
+            Runnable task = () -> run(write, threads);
+            assertRefused(() -> within(REQUEST, () -> database.transaction(task::run)));
+            assertRefused(() -> run(() -> ADA.run(write), threads));
+            assertRefused(() -> run(parallel, threads));
+            assertRefused(() -> run(() -> ADA.run(parallel), threads));
+            assertThatThrownBy(() -> run(Caller::current, threads))
+                    .hasStackTraceContaining("on a thread that has no caller");
+        }
+    }
+
     @Test
-    void aPoolOfStartupWarnsOfItsWritesOnceRequestsUseTheDatabase() {
+    void aConsumerInAPoolWritesAsTheProgramOrForAUser() {
+        open("0.8.0");
+        Runnable asAda =
+                () ->
+                        ADA.run(
+                                () -> {
+                                    assertThat(Caller.current()).isSameAs(ADA);
+                                    write.run();
+                                    run(write, Parallel.executor());
+                                });
+
+        run(() -> Caller.PROGRAM.run(write), pool);
+        run(() -> Caller.PROGRAM.run(asAda), pool);
+        within(REQUEST, () -> run(write, Parallel.on(pool)));
+        run(write, Parallel.on(pool));
+
+        assertThat(postings.countAll()).isEqualTo(5);
+    }
+
+    @Test
+    void theProgramsOwnWorkDoesNotReachItsPlainTasks() {
+        open("0.8.0");
+
+        assertRefused(() -> Caller.PROGRAM.run(() -> run(() -> ADA.run(write), pool)));
+    }
+
+    @Test
+    void aTestThatItsRunnerHasGivenToAPoolWrites() {
+        open("0.8.0");
+
+        assertTimeoutPreemptively(Duration.ofMinutes(1), write::run);
+        ADA.run(() -> assertTimeoutPreemptively(Duration.ofMinutes(1), write::run));
+
+        assertThat(postings.countAll()).isEqualTo(2);
+    }
+
+    @Test
+    void earlierDefaultsWarnOfAPoolOfStartup() {
         open("0.7.0");
 
         try (var log = new LogLines(Database.class)) {
-            run(write, pool);
-            within(REQUEST, () -> run(write, Parallel.on(pool)));
-            run(() -> Caller.PROGRAM.run(write), pool);
             run(postings::countAll, pool);
-            assertThat(log.with("in a pool without a context")).isEmpty();
-
             within(REQUEST, () -> database.transaction(() -> run(write, pool)));
-            assertThat(log.with("WARNING this write runs in a pool without a context")).hasSize(1);
+
+            assertThat(log.with(REFUSAL)).singleElement().asString().matches("WARNING .*0.8.0.*");
         }
-        assertThat(postings.countAll()).isEqualTo(4);
+        assertThat(postings.countAll()).isOne();
     }
 
     @Test

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import static java.util.concurrent.CompletableFuture.runAsync;
+import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.doudou.app.Application;
 import io.doudou.call.Caller;
 import io.doudou.call.Parallel;
+import io.doudou.call.once.OnceScope;
+import io.doudou.client.RemoteServices;
 import io.doudou.data.Bounded;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
@@ -25,6 +28,7 @@ import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** A task without a context would give a call a new key in each attempt of its starter. */
@@ -76,6 +80,39 @@ class RepeatedCallsTest {
     }
 
     @Test
+    void soIsThatOfAPoolOfStartup() {
+        var payment = payment(clientOfShop("0.8.0"));
+        addInbox();
+
+        try (var pool = Executors.newFixedThreadPool(1)) {
+            assertThatThrownBy(() -> Bounded.joined(runAsync(payment, pool)))
+                    .hasStackTraceContaining(PROBLEM);
+            Bounded.joined(runAsync(() -> Caller.PROGRAM.run(payment), pool));
+        }
+        assertThat(payments).hasValue(1);
+    }
+
+    @Test
+    void soIsThatOfRemoteServicesUnlessItsClientIsOfATest() throws Exception {
+        var _ = clientOfShop("0.8.0");
+        var seed = new OnceScope.Seed(new byte[32], new byte[32]);
+        var attempt = new OnceScope("Order", seed, () -> "", true, _ -> {});
+
+        try (var services = RemoteServices.at(bank.address())) {
+            var ofProgram = supplyAsync(() -> services.client("bank"), Thread::startVirtualThread);
+            var payment = payment(Bounded.joined(ofProgram));
+
+            assertThatThrownBy(() -> attempt.call(() -> Bounded.joined(runAsync(payment))))
+                    .hasStackTraceContaining(PROBLEM);
+            assertThat(payments).hasValue(0);
+
+            attempt.call(() -> Bounded.joined(runAsync(payment, Parallel.executor())));
+            Bounded.joined(runAsync(payment(services.client("bank"))));
+        }
+        assertThat(payments).hasValue(2);
+    }
+
+    @Test
     void itIsSentWithoutAnInboxWithAContextOrWithAKey() {
         var client = clientOfShop("0.7.0");
         var payment = payment(client);
@@ -91,7 +128,7 @@ class RepeatedCallsTest {
     }
 
     @Test
-    void theDefaultsOfTheLastReleaseWarnOnce() {
+    void theDefaultsOfTheLastReleaseWarnOnceForEachPlace() {
         var payment = payment(clientOfShop("0.6.0"));
         addInbox();
 
@@ -99,7 +136,10 @@ class RepeatedCallsTest {
             Bounded.joined(runAsync(payment));
             Bounded.joined(runAsync(payment));
             assertThat(log.with(PROBLEM)).singleElement().asString().startsWith("WARNING");
+
+            Bounded.joined(runAsync(() -> payment.run()));
+            assertThat(log.with("RepeatedCallsTest.java")).hasSize(2);
         }
-        assertThat(payments).hasValue(2);
+        assertThat(payments).hasValue(3);
     }
 }

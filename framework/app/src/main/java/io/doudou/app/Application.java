@@ -26,6 +26,7 @@ import io.doudou.http.Surface;
 import io.doudou.http.Tracing;
 import io.doudou.http.client.Client;
 import io.doudou.http.client.Clients;
+import io.doudou.http.client.RandomKeys;
 import io.doudou.http.client.TypedClient;
 import io.doudou.job.Job;
 import io.doudou.job.lease.LeaseStore;
@@ -80,7 +81,7 @@ public final class Application implements AutoCloseable, ServiceClients {
     private final Lifecycle lifecycle;
     private final Host host;
     private final ProgramResources resources;
-    private final DetachedCalls detachedCalls;
+    private final RandomKeys randomKeys;
     private final ScheduledJobs jobs;
     private final AccessControl access;
     private final WarmUp warmUp;
@@ -125,7 +126,11 @@ public final class Application implements AutoCloseable, ServiceClients {
         this.lifecycle = new Lifecycle(connections.registry());
         this.host = Host.current(launch);
         this.resources = new ProgramResources(connections);
-        this.detachedCalls = new DetachedCalls(settings, resources.all());
+        this.randomKeys =
+                new RandomKeys(
+                        settings,
+                        () -> resources.all().onceStore().isPresent(),
+                        System.getLogger(Application.class.getName()));
         var mark = LoginMark.of(launch, memory == null);
         this.access = new AccessControl(plugins.optionsFor(settings), credentials, launch, mark);
         this.warmUp = new WarmUp(launch, resources, connections, plugins.managementExtensions());
@@ -564,16 +569,20 @@ public final class Application implements AutoCloseable, ServiceClients {
         }
         Function<String, Client> servers =
                 it -> it.isEmpty() ? client.get() : clientOf(name + "-" + it);
-        if (server.hasStarted() && !DetachedCalls.isCreatedByWork()) {
+        var since = DetachedCalls.ruleOfNewClient(server.hasStarted()).orElse(null);
+        if (since == null) {
             return TypedClient.of(name, servers, settings, ticker);
         }
         return TypedClient.of(
                 name,
                 servers.andThen(
-                        it -> server.client(name) == null ? it : DetachedCalls.inProcess(it)),
+                        it ->
+                                server.client(name) == null
+                                        ? it
+                                        : DetachedCalls.inProcess(it, since)),
                 settings,
                 ticker,
-                detachedCalls::checkRandomKey);
+                call -> randomKeys.check(call, since));
     }
 
     private Client clientOf(String name) {

@@ -93,7 +93,8 @@ public final class Caller {
      * that may run on any thread, such as that of a log, asks {@link CallScope#caller}.
      *
      * @throws IllegalStateException in such a task on the common pool, as of a parallel stream,
-     *     with the defaults 0.6.0 or later; with 0.7.0 also on a thread that a request has created
+     *     with the defaults 0.6.0 or later; with 0.7.0 also on a thread that a request has created,
+     *     and with 0.8.0 in any pool
      */
     public static Caller current() {
         var scope = CallScope.current();

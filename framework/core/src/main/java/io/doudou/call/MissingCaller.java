@@ -24,7 +24,7 @@ final class MissingCaller {
         this.defaults = defaults;
     }
 
-    /** A program starts on the main thread, and a pool of its own may do only its own work. */
+    /** A program starts on the main thread, and a thread of its own may do only its own work. */
     void report() {
         if (Thread.currentThread().getName().equals("main")) {
             return;
@@ -38,13 +38,7 @@ final class MissingCaller {
                 rule.isPresent() && rule.get().binds(defaults.get(asker.getDeclaringClass()));
         // The exception may go into a future that the program never reads.
         if (warned.isDue(problem)) {
-            var note =
-                    rule.filter(_ -> !refuses)
-                            .map(
-                                    it ->
-                                            " (an error from doudou.defaults %s on)"
-                                                    .formatted(it.since()))
-                            .orElse("");
+            var note = rule.filter(_ -> !refuses).map(StricterRule::note).orElse("");
             System.getLogger(Caller.class.getName()).log(Level.WARNING, problem + note);
         }
         if (refuses) {
@@ -57,9 +51,7 @@ final class MissingCaller {
         if (Work.isOnCommonPool()) {
             return Optional.of(StricterRule.TRANSACTIONS_ACROSS_THREADS);
         }
-        return DetachedTasks.isCurrent()
-                ? Optional.of(StricterRule.CONTEXT_OF_THREADS)
-                : Optional.empty();
+        return Optional.ofNullable(DetachedTasks.rule());
     }
 
     /** Hidden frames count, because the class of a method reference has only those. */

@@ -43,18 +43,25 @@ final class ScopedSpliterator<T> extends Spliterators.AbstractSpliterator<T> {
             case DoubleStream stream -> scoped(stream.boxed(), scope).mapToDouble(it -> it);
             case Optional<?> optional when optional.orElse(null) instanceof BaseStream<?, ?> ->
                     optional.map(it -> keeping(scope, it));
-            case Iterator<?> values when isOfStream(values) ->
-                    Spliterators.iterator(
-                            new ScopedSpliterator<>(
-                                    Spliterators.spliteratorUnknownSize(values, ORDERED), scope));
+            case Iterator<?> values when isOfStream(values) -> scoped(values, scope);
             default -> result;
         };
     }
 
     /** That of a collection computes nothing, and may remove. */
     private static boolean isOfStream(Iterator<?> values) {
-        return values.getClass().getNestHost().equals(Spliterators.class)
-                && !(values instanceof PrimitiveIterator<?, ?>);
+        return values.getClass().getNestHost().equals(Spliterators.class);
+    }
+
+    private static Iterator<?> scoped(Iterator<?> values, CallScope scope) {
+        var rest = Spliterators.<Object>spliteratorUnknownSize(values, ORDERED);
+        var stream = StreamSupport.stream(new ScopedSpliterator<>(rest, scope), false);
+        return switch (values) {
+            case PrimitiveIterator.OfInt _ -> stream.mapToInt(it -> (int) it).iterator();
+            case PrimitiveIterator.OfLong _ -> stream.mapToLong(it -> (long) it).iterator();
+            case PrimitiveIterator.OfDouble _ -> stream.mapToDouble(it -> (double) it).iterator();
+            default -> stream.iterator();
+        };
     }
 
     private static <T> Stream<T> scoped(Stream<T> stream, CallScope scope) {
@@ -62,13 +69,22 @@ final class ScopedSpliterator<T> extends Spliterators.AbstractSpliterator<T> {
                         () -> new ScopedSpliterator<T>(scope.call(stream::spliterator), scope),
                         ORDERED,
                         stream.isParallel())
-                .onClose(stream::close);
+                .onClose(() -> close(stream, scope));
+    }
+
+    private static void close(Stream<?> stream, CallScope creator) {
+        forCreator(
+                creator,
+                () -> {
+                    stream.close();
+                    return true;
+                });
     }
 
     @Override
     public boolean tryAdvance(Consumer<? super T> action) {
         var reader = CallScope.current();
-        return forCreator(reader, () -> values.tryAdvance(in(reader, action)));
+        return forCreator(creator, () -> values.tryAdvance(in(reader, action)));
     }
 
     /**
@@ -78,7 +94,7 @@ final class ScopedSpliterator<T> extends Spliterators.AbstractSpliterator<T> {
     public void forEachRemaining(Consumer<? super T> action) {
         var reader = CallScope.current();
         forCreator(
-                reader,
+                creator,
                 () -> {
                     values.forEachRemaining(in(reader, action));
                     return true;
@@ -86,8 +102,10 @@ final class ScopedSpliterator<T> extends Spliterators.AbstractSpliterator<T> {
     }
 
     /** The creator's caller lets no reader write that may not by itself. */
-    private boolean forCreator(CallScope reader, CallableOp<Boolean, RuntimeException> step) {
-        return DetachedTasks.continuing(() -> CallState.of(creator).in(reader).call(step));
+    private static boolean forCreator(
+            CallScope creator, CallableOp<Boolean, RuntimeException> step) {
+        var scope = CallState.of(creator).in(CallScope.current());
+        return DetachedTasks.continuing(() -> scope.call(step));
     }
 
     private Consumer<T> in(CallScope reader, Consumer<? super T> action) {

@@ -299,7 +299,11 @@ public enum StricterRule {
     UNREAD_BODIES(
             "0.7.0",
             "at run time: a body that a method would drop, and a merge patch that would empty"
-                    + " members which it does not name");
+                    + " members which it does not name"),
+    CONTEXT_OF_TASKS(
+            "0.8.0",
+            "more callbacks and callers that may be of another request; at run time: a write, a"
+                    + " call with @Once or Caller.current() in any thread pool without Parallel");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";
@@ -320,6 +324,16 @@ public enum StricterRule {
     /** What the rule refuses. */
     public String summary() {
         return summary;
+    }
+
+    /** Ends the warning of a project that the rule does not bind yet. */
+    public String note() {
+        return " (an error from doudou.defaults " + since + " on)";
+    }
+
+    /** This rule, or the other one if a later release has it. */
+    public StricterRule orLater(StricterRule other) {
+        return compareTo(other) < 0 ? other : this;
     }
 
     /** Whether breaking the rule is an error in a project with these defaults. */

@@ -243,6 +243,19 @@ class ParallelTest {
     }
 
     @Test
+    void soDoAnIteratorOfNumbersAndTheClosingOfAStream() {
+        var letters = IntStream.of(0).map(_ -> Caller.current().name().charAt(0));
+        var numbers = ADA.call(letters::iterator);
+        var closers = new ArrayList<Caller>();
+        var stream = ADA.call(() -> Stream.of(1).onClose(() -> closers.add(Caller.current())));
+
+        BOB.run(() -> assertThat(numbers.nextInt()).isEqualTo('a'));
+        BOB.run(stream::close);
+
+        assertThat(closers).containsExactly(ADA);
+    }
+
+    @Test
     void theScopesOfOtherCallersAndTenantsDiffer() {
         var ofAda = CallScope.NONE.with(ADA);
 

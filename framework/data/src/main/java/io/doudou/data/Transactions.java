@@ -2,6 +2,7 @@ package io.doudou.data;
 
 import io.doudou.call.DetachedTasks;
 import io.doudou.option.Settings;
+import io.doudou.release.ProjectDefaults;
 import io.doudou.release.StricterRule;
 import io.doudou.work.Cancellation;
 import io.doudou.work.Work;
@@ -27,7 +28,6 @@ final class Transactions {
     private final CurrentSession sessions;
     private final LostContext lostContext;
     private final DetachedWrites detachedWrites;
-    private final UnclearWrites unclearWrites;
     private final LazyResults lazyResults;
     private final Random jitter = new Random();
 
@@ -36,10 +36,10 @@ final class Transactions {
         this.libraries = libraries;
         this.isStrict = StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(settings);
         this.lostContext = new LostContext(connections, isStrict);
-        boolean needsContext = StricterRule.CONTEXT_OF_THREADS.binds(settings);
-        this.detachedWrites = new DetachedWrites(connections, needsContext);
-        this.unclearWrites = new UnclearWrites(connections);
-        this.lazyResults = new LazyResults(connections, needsContext);
+        var defaults = ProjectDefaults.of(settings);
+        this.detachedWrites = new DetachedWrites(connections, defaults);
+        this.lazyResults =
+                new LazyResults(connections, StricterRule.CONTEXT_OF_THREADS.binds(defaults));
         this.sessions =
                 new CurrentSession(
                         libraries,
@@ -138,15 +138,12 @@ final class Transactions {
         if (LostContext.isCurrent()) {
             return lostContext;
         }
-        boolean isDetached = DetachedTasks.isCurrent();
+        var rule = DetachedTasks.rule();
         boolean isStarted = !Work.isOnCommonPool() && sessions.threads().isCurrent();
-        if (isStarted && !(isDetached && detachedWrites.isStrict())) {
+        if (isStarted && !(rule != null && detachedWrites.refuses(rule))) {
             return sessions.threads();
         }
-        if (isDetached) {
-            return detachedWrites;
-        }
-        return unclearWrites.concernsCurrentThread() ? unclearWrites : null;
+        return rule == null ? null : detachedWrites;
     }
 
     private StatementListener.Run refuseWriteOfTwin(StatementListener.Execution execution)

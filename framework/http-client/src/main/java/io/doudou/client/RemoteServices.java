@@ -1,16 +1,20 @@
 package io.doudou.client;
 
 import io.doudou.api.Api;
+import io.doudou.call.DetachedTasks;
+import io.doudou.call.once.OnceScope;
 import io.doudou.http.CallFilter;
 import io.doudou.http.ServiceClient;
 import io.doudou.http.ServiceClients;
 import io.doudou.http.client.Clients;
+import io.doudou.http.client.RandomKeys;
 import io.doudou.http.client.TypedClient;
 import io.doudou.http.loop.Engine;
 import io.doudou.option.MisspeltSettings;
 import io.doudou.option.Settings;
 import io.doudou.registry.Registry;
 import io.doudou.release.ProjectDefaults;
+import io.doudou.release.StricterRule;
 import io.doudou.time.Ticker;
 
 import java.lang.System.Logger;
@@ -21,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedDeque;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
@@ -41,10 +46,12 @@ public final class RemoteServices implements ServiceClients, AutoCloseable {
     private final Settings settings;
     private final Ticker ticker = Ticker.system();
     private final Deque<Runnable> closers = new ConcurrentLinkedDeque<>();
+    private final RandomKeys randomKeys;
     private final Clients clients;
 
     private RemoteServices(Settings configured, Function<String, Optional<String>> addresses) {
         this.settings = ProjectDefaults.addTo(configured);
+        this.randomKeys = new RandomKeys(settings, OnceScope::hasRun, LOG);
         try {
             var plugins = ClientPlugins.find(settings);
             MisspeltSettings.warnings(settings, plugins.options())
@@ -110,11 +117,16 @@ public final class RemoteServices implements ServiceClients, AutoCloseable {
         warnOfUnused(Registry.addressKey(name) + "_LOGIN");
         warnOfUnused("GDD_LOGIN_CLIENT_ID");
         var usual = clients.client(name);
+        Consumer<String> beforeRandomKey =
+                DetachedTasks.isInTest()
+                        ? _ -> {}
+                        : call -> randomKeys.check(call, StricterRule.CONTEXT_OF_TASKS);
         return TypedClient.of(
                 name,
                 server -> server.isEmpty() ? usual : clients.client(name + "-" + server),
                 settings,
-                ticker);
+                ticker,
+                beforeRandomKey);
     }
 
     private void warnOfUnused(String login) {

@@ -7,6 +7,9 @@ import com.sun.source.util.TaskListener;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 
+import io.doudou.release.ReleaseNumber;
+import io.doudou.release.StricterRule;
+
 import org.jspecify.annotations.Nullable;
 
 import javax.annotation.processing.ProcessingEnvironment;
@@ -45,6 +48,11 @@ abstract class BodyScanner extends TreePathScanner<@Nullable Void, @Nullable Voi
     /** Reports the breach of a rule of 0.6.0. */
     final void report(boolean binds, String problem, Tree place) {
         report(binds, "0.6.0", problem, place);
+    }
+
+    /** Reports the breach of a rule in a project with these defaults. */
+    final void report(StricterRule rule, ReleaseNumber defaults, String problem, Tree place) {
+        report(rule.binds(defaults), rule.since().toString(), problem, place);
     }
 
     /** Reports the breach of a rule of this release. */

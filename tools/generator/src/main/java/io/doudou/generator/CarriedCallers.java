@@ -7,19 +7,28 @@ import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
+
+import io.doudou.release.ReleaseNumber;
+import io.doudou.release.StricterRule;
 
 import org.jspecify.annotations.Nullable;
 
 import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
+import javax.lang.model.element.Modifier;
+import javax.lang.model.element.TypeElement;
+import javax.lang.model.element.VariableElement;
 
 /**
  * Reports code that takes the current caller, and runs as that caller in a task. In an event
@@ -43,13 +52,15 @@ final class CarriedCallers extends CallScanner {
 
     private static final Pattern IS_OWN_WORK = Pattern.compile("\\bPROGRAM(\\.|::)(run|call)\\b");
 
+    private static final int COPIES_MAX = 10;
+
     private final TaskStarts starts = new TaskStarts(this);
     private final Origins origins = new Origins(this);
-    private final boolean isError;
+    private final ReleaseNumber defaults;
 
-    CarriedCallers(ProcessingEnvironment environment, boolean isError) {
+    CarriedCallers(ProcessingEnvironment environment, ReleaseNumber defaults) {
         super(environment);
-        this.isError = isError;
+        this.defaults = defaults;
     }
 
     @Override
@@ -68,12 +79,22 @@ final class CarriedCallers extends CallScanner {
 
     private void check(TreePath method, ExpressionTree caller) {
         var use = getCurrentPath();
-        if (RUNS.matcher(nameOf(use)).matches() && !isOwnWork(use)) {
-            var variable = trees.getElement(new TreePath(method, caller));
-            var source = new Sources().around(use).get(variable);
-            if (source != null && (variable.getKind().isField() || isInTask(use, source))) {
-                report(isError, "0.7.0", PROBLEM, use.getLeaf());
+        if (!RUNS.matcher(nameOf(use)).matches() || isOwnWork(use)) {
+            return;
+        }
+        var value = new TreePath(method, caller);
+        var variable = trees.getElement(value);
+        var source = new Sources().around(use).get(variable);
+        var task = taskAround(use);
+        if (source == null) {
+            if (starts.losesContext(task.getParentPath())
+                    && !isInOwnWork(use, task)
+                    && !isInTest()
+                    && mayBeCurrent(value, task)) {
+                report(StricterRule.CONTEXT_OF_TASKS, defaults, PROBLEM, use.getLeaf());
             }
+        } else if (variable.getKind().isField() || !contains(task.getLeaf(), source)) {
+            report(StricterRule.CONTEXT_OF_THREADS, defaults, PROBLEM, use.getLeaf());
         }
     }
 
@@ -83,17 +104,72 @@ final class CarriedCallers extends CallScanner {
                 .anyMatch(it -> IS_OWN_WORK.matcher(it.getLeaf().toString()).find());
     }
 
-    /** Whether a function that may run elsewhere lies between the two. */
-    private boolean isInTask(TreePath use, TreePath source) {
-        for (var path = use; !contains(path.getLeaf(), source); path = path.getParentPath()) {
-            var code = path.getLeaf();
-            boolean isFunction =
-                    code instanceof LambdaExpressionTree || code instanceof MemberReferenceTree;
-            if (code instanceof ClassTree || (isFunction && !keepsContext(path.getParentPath()))) {
+    private static boolean isInOwnWork(TreePath use, TreePath task) {
+        for (var path = use; !path.equals(task); path = path.getParentPath()) {
+            if (path.getLeaf() instanceof MethodInvocationTree call
+                    && IS_OWN_WORK.matcher(call.getMethodSelect().toString()).find()) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** A test of a race gives each of its tasks a user. */
+    private boolean isInTest() {
+        var imports = getCurrentPath().getCompilationUnit().getImports().toString();
+        return imports.contains("org.junit.") || imports.contains("org.testng.");
+    }
+
+    /** The innermost function around some code that may run elsewhere, or else its class. */
+    private TreePath taskAround(TreePath code) {
+        var leaf = code.getLeaf();
+        boolean isFunction =
+                leaf instanceof LambdaExpressionTree || leaf instanceof MemberReferenceTree;
+        return leaf instanceof ClassTree || (isFunction && !keepsContext(code.getParentPath()))
+                ? code
+                : taskAround(code.getParentPath());
+    }
+
+    /** Whether it is the current caller, or comes from elsewhere in a parameter or a record. */
+    private boolean mayBeCurrent(TreePath value, TreePath task) {
+        var origin = value;
+        for (int copies = 0; copies < COPIES_MAX; copies++) {
+            var element = trees.getElement(origin);
+            if (element == null) {
+                return false;
+            }
+            var declaration = element instanceof VariableElement ? trees.getPath(element) : null;
+            if (declaration == null || element.getKind().isField()) {
+                return ASKS.matcher(nameOf(origin)).matches()
+                        || (isOfRecord(element) && !startsIn(task, origin));
+            }
+            var initializer = ((VariableTree) declaration.getLeaf()).getInitializer();
+            if (initializer == null) {
+                return declaration.getParentPath().getLeaf() instanceof MethodTree;
+            }
+            origin = new TreePath(declaration, initializer);
+        }
+        return true;
+    }
+
+    /** Whether a chain of calls begins with the task's own variable, as an item of a queue does. */
+    private boolean startsIn(TreePath task, TreePath chain) {
+        return switch (chain.getLeaf()) {
+            case MethodInvocationTree call ->
+                    startsIn(task, new TreePath(chain, call.getMethodSelect()));
+            case MemberSelectTree select ->
+                    startsIn(task, new TreePath(chain, select.getExpression()));
+            default ->
+                    trees.getElement(chain) instanceof VariableElement variable
+                            && Stream.ofNullable(trees.getPath(variable))
+                                    .anyMatch(it -> contains(task.getLeaf(), it));
+        };
+    }
+
+    private static boolean isOfRecord(Element member) {
+        return member.getEnclosingElement() instanceof TypeElement owner
+                && owner.getKind() == ElementKind.RECORD
+                && !member.getModifiers().contains(Modifier.STATIC);
     }
 
     private static boolean contains(Tree outer, TreePath inner) {

@@ -2,10 +2,10 @@ package io.doudou.generator;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 
@@ -22,8 +22,10 @@ import javax.tools.JavaFileObject;
  * Tells the types that reach a database, a service or a topic from those that only compute, such as
  * a parser. It judges by fields and by the text of a source, because javac shows no bodies of other
  * classes.
+ *
+ * @param readsClassFiles whether it also judges by the names in a class file
  */
-record ContextTypes(Elements elements) {
+record ContextTypes(Elements elements, boolean readsClassFiles) {
 
     private static final Set<String> OF_DATA =
             Set.of(
@@ -34,6 +36,9 @@ record ContextTypes(Elements elements) {
 
     private static final Pattern ASKS =
             Pattern.compile("\\b(Caller|Tenant)(\\.|::)(current|find)\\b");
+
+    /** The same methods in a class file, where each name follows its length. */
+    private static final Pattern IS_ASKED = Pattern.compile("\\x00(\\x07current|\\x04find)");
 
     /** Keeps the search out of the depths of libraries. */
     private static final int DEPTH_MAX = 5;
@@ -74,7 +79,7 @@ record ContextTypes(Elements elements) {
                         && isOfModule(type))
                 || (type.getKind() == ElementKind.CLASS
                         && !type.getNestingKind().isNested()
-                        && sourceOf(type).filter(ContextTypes::asksForContext).isPresent());
+                        && asksForContext(type));
     }
 
     /** An incremental build has some of the module's types only as class files. */
@@ -86,16 +91,31 @@ record ContextTypes(Elements elements) {
                                 && !type.getQualifiedName().toString().startsWith("io.doudou.")));
     }
 
-    private Optional<JavaFileObject> sourceOf(TypeElement type) {
-        return Optional.ofNullable(elements.getFileObjectOf(type))
-                .filter(it -> it.getKind() == JavaFileObject.Kind.SOURCE);
+    private boolean asksForContext(TypeElement type) {
+        var file = elements.getFileObjectOf(type);
+        if (file == null) {
+            return false;
+        }
+        try {
+            return file.getKind() == JavaFileObject.Kind.SOURCE
+                    ? ASKS.matcher(file.getCharContent(true)).find()
+                    : readsClassFiles && !isOfPlatform(type) && namesQuestion(file);
+        } catch (IOException failure) {
+            throw new UncheckedIOException("cannot read " + file.getName(), failure);
+        }
     }
 
-    private static boolean asksForContext(JavaFileObject source) {
-        try {
-            return ASKS.matcher(source.getCharContent(true)).find();
-        } catch (IOException failure) {
-            throw new UncheckedIOException("cannot read " + source.getName(), failure);
+    private static boolean isOfPlatform(TypeElement type) {
+        var name = type.getQualifiedName().toString();
+        return name.startsWith("java.") || name.startsWith("io.doudou.");
+    }
+
+    private static boolean namesQuestion(JavaFileObject classFile) throws IOException {
+        try (var bytes = classFile.openInputStream()) {
+            var constants = new String(bytes.readAllBytes(), StandardCharsets.ISO_8859_1);
+            return (constants.contains("io/doudou/call/Caller")
+                            || constants.contains("io/doudou/call/Tenant"))
+                    && IS_ASKED.matcher(constants).find();
         }
     }
 

@@ -277,9 +277,8 @@ public final class DoudouProcessor extends AbstractProcessor {
             new DroppedStatements(processingEnv, StricterRule.RULES_IN_STATEMENTS.binds(defaults))
                     .watch();
             new EscapingWrites(processingEnv, defaults).watch();
-            boolean needsContext = StricterRule.CONTEXT_OF_THREADS.binds(defaults);
-            new ForeignStages(processingEnv, needsContext).watch();
-            new CarriedCallers(processingEnv, needsContext).watch();
+            new ForeignStages(processingEnv, defaults).watch();
+            new CarriedCallers(processingEnv, defaults).watch();
             new UnorderedReceivers(processingEnv, StricterRule.CONSISTENT_EVENTS.binds(defaults))
                     .watch();
         } catch (IllegalArgumentException | LinkageError otherCompiler) {

@@ -46,7 +46,7 @@ final class EscapingWrites extends CallScanner {
 
     private final Origins origins = new Origins(this);
     private final TaskStarts starts = new TaskStarts(this);
-    private final ContextTypes types = new ContextTypes(environment.getElementUtils());
+    private final ContextTypes types = new ContextTypes(environment.getElementUtils(), false);
     private final boolean isError;
     private final boolean refusesPlainPools;
     private final Set<Tree> reported = new HashSet<>();

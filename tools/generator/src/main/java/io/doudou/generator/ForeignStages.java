@@ -3,6 +3,9 @@ package io.doudou.generator;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.util.TreePath;
 
+import io.doudou.release.ReleaseNumber;
+import io.doudou.release.StricterRule;
+
 import org.jspecify.annotations.Nullable;
 
 import java.util.regex.Pattern;
@@ -34,23 +37,23 @@ final class ForeignStages extends CallScanner {
     private static final String GIVES_CONTEXT = "io.doudou.call.CallScope.call";
 
     private final Origins origins = new Origins(this);
-    private final ContextTypes types = new ContextTypes(environment.getElementUtils());
-    private final boolean isError;
+    private final ReleaseNumber defaults;
 
-    ForeignStages(ProcessingEnvironment environment, boolean isError) {
+    ForeignStages(ProcessingEnvironment environment, ReleaseNumber defaults) {
         super(environment);
-        this.isError = isError;
+        this.defaults = defaults;
     }
 
     @Override
     public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
         var path = getCurrentPath();
         var stage = IS_STAGE.matcher(nameOf(path));
-        if (stage.matches() && needsContext(path)) {
+        var rule = stage.matches() ? ruleOf(path) : null;
+        if (rule != null) {
             if (stage.group("async") == null && !origins.followsOwnFutures(path)) {
-                report(isError, "0.7.0", withoutExecutor(stage.group("name")), call);
+                report(rule, defaults, withoutExecutor(stage.group("name")), call);
             } else if (!origins.hasOnlyOwnExecutor(path)) {
-                report(isError, "0.7.0", KEPT_EXECUTOR, call);
+                report(rule, defaults, KEPT_EXECUTOR, call);
             }
         }
         return super.visitMethodInvocation(call, null);
@@ -63,17 +66,27 @@ final class ForeignStages extends CallScanner {
                 + "Async(..., Parallel.executor()), or join() the future first";
     }
 
-    private boolean needsContext(TreePath stage) {
-        if (origins.hasFunctionInVariable(stage)) {
-            return true;
+    /** The first rule for which the stage needs a context; null if it needs none. */
+    private @Nullable StricterRule ruleOf(TreePath stage) {
+        var elements = environment.getElementUtils();
+        if (origins.hasFunctionInVariable(stage)
+                || needsContext(stage, new ContextTypes(elements, false))) {
+            return StricterRule.CONTEXT_OF_THREADS;
         }
+        return origins.hidesItsFunction(stage)
+                        || needsContext(stage, new ContextTypes(elements, true))
+                ? StricterRule.CONTEXT_OF_TASKS
+                : null;
+    }
+
+    private boolean needsContext(TreePath stage, ContextTypes types) {
         var calls = tasksOf(stage).stream().flatMap(it -> callsIn(it).stream()).toList();
-        return calls.stream().anyMatch(this::usesContext)
+        return calls.stream().anyMatch(it -> usesContext(it, types))
                 && calls.stream().map(this::nameOf).noneMatch(GIVES_CONTEXT::equals);
     }
 
     /** The methods of this class are among the calls themselves. */
-    private boolean usesContext(TreePath call) {
+    private boolean usesContext(TreePath call, ContextTypes types) {
         return NEEDS_CONTEXT.matcher(nameOf(call)).matches()
                 || (trees.getElement(call) instanceof ExecutableElement method
                         && !isOfThisClass(method)

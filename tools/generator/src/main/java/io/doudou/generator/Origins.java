@@ -43,6 +43,9 @@ final class Origins {
     private static final Pattern IS_FUNCTION =
             Pattern.compile("java\\.(util\\.function\\.|lang\\.Runnable)");
 
+    private static final Pattern IS_IDENTITY =
+            Pattern.compile("java\\.util\\.function\\.\\w+\\.identity");
+
     private static final Pattern CHANGES_CONTEXT =
             Pattern.compile(
                     "io\\.doudou\\.(data\\.Database\\.(transaction|afterCommit)|call\\.(Caller|Tenant|CallScope)\\.(run|call))");
@@ -78,6 +81,13 @@ final class Origins {
                                         && IS_FUNCTION
                                                 .matcher(variable.asType().toString())
                                                 .lookingAt());
+    }
+
+    /** Whether a stage gets any other function than a lambda, a reference or the identity. */
+    boolean hidesItsFunction(TreePath stage) {
+        return CallScanner.tasksOf(stage).isEmpty()
+                && argumentsOf(stage).stream()
+                        .noneMatch(it -> IS_IDENTITY.matcher(scanner.nameOf(it)).matches());
     }
 
     /** Whether a call gives its task to an executor that is not visibly one of {@code Parallel}. */

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -32,6 +33,8 @@ public final class OnceScope {
     private static final Pattern DERIVED =
             Pattern.compile(
                     "\\p{XDigit}{8}-\\p{XDigit}{4}-8\\p{XDigit}{3}-\\p{XDigit}{4}-\\p{XDigit}{12}");
+
+    private static final AtomicBoolean HAS_RUN = new AtomicBoolean();
 
     private final Thread thread = Thread.currentThread();
     private final String name;
@@ -73,6 +76,11 @@ public final class OnceScope {
         return Optional.ofNullable(CURRENT.get());
     }
 
+    /** Whether any attempt has begun in this process, for a client that knows no application. */
+    public static boolean hasRun() {
+        return HAS_RUN.get();
+    }
+
     /** Whether the key of a call has the form of those that an attempt derives. */
     public static boolean isDerived(String key) {
         return DERIVED.matcher(key).matches();
@@ -80,6 +88,7 @@ public final class OnceScope {
 
     /** Runs the attempt. */
     public <T> T call(Callable<T> work) throws Exception {
+        HAS_RUN.set(true);
         return CURRENT.call(this, work::call);
     }
 

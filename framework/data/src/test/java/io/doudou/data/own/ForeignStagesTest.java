@@ -3,6 +3,8 @@ package io.doudou.data.own;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import java.util.List;
 import java.util.Map;
@@ -23,6 +25,7 @@ class ForeignStagesTest {
                 CompletableFuture<Long> cached;
                 abstract Dao<?, Long> rooms();
                 abstract CompletionStage<Long> rate();
+                abstract java.util.function.Function<Long, Object> step();
                 Audit audit;
                 Store store;
                 Pipe pipe;
@@ -82,6 +85,18 @@ class ForeignStagesTest {
         assertThat(problems.getFirst()).contains("thenApplyAsync(..., Parallel.executor())");
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.8.0, ERROR .* another user: .*", "0.7.0, WARNING .*0.8.0 on."})
+    void soIsOneThatAMethodReturnsOrThatAsksInAnotherModule(String defaults, String problem) {
+        var problems =
+                compile(
+                        defaults,
+                        "cached.thenApply(step());",
+                        "cached.thenApply(_ -> program.CurrentUser.name());");
+
+        assertThat(problems).hasSize(2).allMatch(it -> it.matches(problem));
+    }
+
     @Test
     void anExecutorFromAnotherPlaceIsAnError() {
         assertThat(
@@ -99,7 +114,10 @@ class ForeignStagesTest {
     void ownFuturesCallbacksWithoutAContextAndThoseWithParallelAreRight() {
         assertThat(
                         compile(
-                                "0.7.0",
+                                "0.8.0",
+                                "own.thenApply(step());",
+                                "cached.thenApply(java.util.function.Function.identity());",
+                                "cached.thenApply(org.assertj.core.util.Strings::quote);",
                                 "own.thenApply(it -> it + 1).thenApply(this::read);",
                                 "own.thenCombine(supplyAsync(() -> 2L, kept), (a, b) -> read(a +"
                                         + " b));",

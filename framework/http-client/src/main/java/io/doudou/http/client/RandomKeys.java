@@ -1,0 +1,74 @@
+package io.doudou.http.client;
+
+import io.doudou.call.DetachedTasks;
+import io.doudou.option.Settings;
+import io.doudou.release.StricterRule;
+
+import java.lang.System.Logger;
+import java.lang.System.Logger.Level;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/** Refuses a random idempotency key to {@link DetachedTasks}. Thread-safe. */
+public final class RandomKeys {
+
+    private static final int FRAMES_MAX = 3;
+
+    private final Settings settings;
+    private final BooleanSupplier hasAttempts;
+    private final Logger log;
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+    /**
+     * @param hasAttempts whether the program has work that {@code @Once} may repeat
+     */
+    public RandomKeys(Settings settings, BooleanSupplier hasAttempts, Logger log) {
+        this.settings = settings;
+        this.hasAttempts = hasAttempts;
+        this.log = log;
+    }
+
+    /**
+     * Checks a call of a method with {@code @Once} that would get a random key.
+     *
+     * @param since no earlier rule forbids it
+     * @throws IllegalStateException if its task may work for an attempt that is repeated
+     */
+    @SuppressWarnings("exports") // Only Doudou's modules read this package.
+    public void check(String call, StricterRule since) {
+        var ofTask = hasAttempts.getAsBoolean() ? DetachedTasks.rule() : null;
+        if (ofTask == null) {
+            return;
+        }
+        var rule = ofTask.orLater(since);
+        var problem =
+                "%s is called in a task without a context, so each attempt of the code that started it would repeat the call: give the task to Parallel.executor() or Parallel.on(pool), or pass a key of your own; for work of the program itself, use Caller.PROGRAM.run"
+                        .formatted(call);
+        if (rule.binds(settings)) {
+            // The exception may go into a future that the program never reads.
+            var refusal = new IllegalStateException(problem);
+            log.log(Level.ERROR, "refused: " + problem, refusal);
+            throw refusal;
+        }
+        var warning = problem + rule.note() + " (at " + place() + ")";
+        if (warned.add(warning)) {
+            log.log(Level.WARNING, warning);
+        }
+    }
+
+    /** The generated client, and the lines that have called it. */
+    private static String place() {
+        return StackWalker.getInstance()
+                .walk(
+                        frames ->
+                                frames.filter(
+                                                it ->
+                                                        !it.getClassName()
+                                                                .matches("(io\\.doudou|java)\\..*"))
+                                        .limit(FRAMES_MAX)
+                                        .map(Object::toString)
+                                        .collect(Collectors.joining(", from ")));
+    }
+}
