@@ -29,6 +29,10 @@ import java.util.spi.ToolProvider;
 @Tag("thorough")
 class TestScriptTest {
 
+    private static final String HANG =
+            "trap 'echo \"\\\"main\\\" waits\"' QUIT; n=0; while [ $((n += 1)) -lt 60 ]; do sleep"
+                    + " 1; done";
+
     @TempDir private Path folder;
     private Path root;
 
@@ -93,7 +97,28 @@ class TestScriptTest {
 
         assertThat(lane.output())
                 .contains("A.java is wrong", "The build FAILED")
+                .containsOnlyOnce("Building;")
                 .doesNotContain("[default");
+        assertThat(lane.status()).isEqualTo(1);
+    }
+
+    @Test
+    void aBuildThatHangsShowsItsThreadsAndRunsOnceMore() throws Exception {
+        installMaven("[ ! -f hung ] || exit 0; touch hung; " + HANG);
+
+        var lane = run("env", "SILENCE_MAX=5", "dev/test");
+
+        assertThat(lane.output()).contains("MAVEN HANGS", "\"main\" waits", "'default' passed");
+        assertThat(root.resolve("target/test-build-hung.log")).content().contains("waits");
+    }
+
+    @Test
+    void aSecondHangFailsTheBuild() throws Exception {
+        installMaven(HANG);
+
+        var lane = run("env", "SILENCE_MAX=1", "dev/test");
+
+        assertThat(lane.output()).contains("The build FAILED").doesNotContain("[default");
         assertThat(lane.status()).isEqualTo(1);
     }
 
