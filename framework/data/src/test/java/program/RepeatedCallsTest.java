@@ -7,6 +7,7 @@ import static java.util.concurrent.CompletableFuture.runAsync;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.doudou.app.Application;
+import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
 import io.doudou.call.Parallel;
 import io.doudou.call.once.OnceScope;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -87,7 +89,51 @@ class RepeatedCallsTest {
         try (var pool = Executors.newFixedThreadPool(1)) {
             assertThatThrownBy(() -> Bounded.joined(runAsync(payment, pool)))
                     .hasStackTraceContaining(PROBLEM);
-            Bounded.joined(runAsync(() -> Caller.PROGRAM.run(payment), pool));
+            Bounded.joined(runAsync(() -> Caller.PROGRAM.run(payment), Parallel.on(pool)));
+        }
+        assertThat(payments).hasValue(1);
+    }
+
+    @Test
+    void soIsThatOfATaskWhichRunsAsTheProgram() {
+        var payment = payment(clientOfShop("0.8.0"));
+        addInbox();
+        Runnable ofProgram = () -> Caller.PROGRAM.run(payment);
+        Runnable ofUser = () -> Caller.PROGRAM.run(() -> Caller.named("ada").run(ofProgram));
+
+        try (var pool = Executors.newFixedThreadPool(1)) {
+            for (var task : List.of(ofProgram, ofUser)) {
+                assertThatThrownBy(() -> Bounded.joined(runAsync(task, pool)))
+                        .hasStackTraceContaining(PROBLEM);
+            }
+        }
+        assertThat(payments).hasValue(0);
+    }
+
+    @Test
+    void theProgramMayCallWithAKeyWithoutAnInboxOrOutsideOfAPool() {
+        var client = clientOfShop("0.8.0");
+        var keyed = payment(client.withIdempotencyKey("order-2027-0001-payment"));
+        Runnable task = () -> Caller.PROGRAM.run(payment(client));
+        Bounded.joined(runAsync(task));
+        addInbox();
+
+        task.run();
+        Bounded.joined(runAsync(task, Thread::startVirtualThread));
+        Bounded.joined(runAsync(() -> Caller.PROGRAM.run(keyed)));
+        CallScope.named("r1").call(() -> Bounded.joined(runAsync(task, Parallel.executor())));
+
+        assertThat(payments).hasValue(5);
+    }
+
+    @Test
+    void earlierDefaultsWarnOfATaskWhichRunsAsTheProgram() {
+        var payment = payment(clientOfShop("0.7.0"));
+        addInbox();
+
+        try (var log = new LogLines(Application.class)) {
+            Bounded.joined(runAsync(() -> Caller.PROGRAM.run(payment)));
+            assertThat(log.with(PROBLEM)).singleElement().asString().matches("WARNING .*0.8.0.*");
         }
         assertThat(payments).hasValue(1);
     }

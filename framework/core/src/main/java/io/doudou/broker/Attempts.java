@@ -7,6 +7,7 @@ import io.doudou.broker.DirectDelivery.Retry;
 import io.doudou.broker.DirectDelivery.Verdict;
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
+import io.doudou.call.DetachedTasks;
 import io.doudou.option.Durations;
 import io.doudou.task.Worker;
 import io.doudou.task.Workers;
@@ -36,6 +37,7 @@ final class Attempts {
     private final FailureLog log;
     private final Ticker ticker;
     private final Worker watchdog;
+    private final Caller caller = DetachedTasks.impliedCaller();
 
     // Guarded by this: which thread delivers or pauses, until when, and whether it was interrupted.
     private @Nullable Thread working;
@@ -194,7 +196,7 @@ final class Attempts {
 
     private Optional<Throwable> receive(Delivery delivery, CallScope scope) {
         try {
-            scope.with(Caller.PROGRAM)
+            scope.with(caller)
                     .call(
                             () ->
                                     Delivery.CURRENT.call(

@@ -39,8 +39,15 @@ public final class Caller {
      * <p>It has no name and no roles, and is not {@linkplain #isKnown known}: the called service
      * learns these from the credentials. Copies, such as those of {@link #withRoles}, are not the
      * program.
+     *
+     * <p>Compare it with {@code equals}. With the defaults 0.8.0, jobs and receivers have an equal
+     * caller, whose {@link #run} does not declare a task the program's own work.
      */
     public static final Caller PROGRAM =
+            new Caller("", Set.of(), Map.of(), null, null, null, null, false);
+
+    /** The program where no code has chosen it, so a task that gets it may belong to an event. */
+    static final Caller IMPLIED_PROGRAM =
             new Caller("", Set.of(), Map.of(), null, null, null, null, false);
 
     private final String name;
@@ -252,10 +259,14 @@ public final class Caller {
         return CallScope.current().with(this).<R, X>call(work);
     }
 
+    private boolean isProgram() {
+        return this == PROGRAM || this == IMPLIED_PROGRAM;
+    }
+
     @Override
     public boolean equals(Object other) {
         return other instanceof Caller that
-                && (this == PROGRAM) == (that == PROGRAM)
+                && isProgram() == that.isProgram()
                 && name.equals(that.name)
                 && roles.equals(that.roles)
                 && claims.equals(that.claims)
@@ -269,7 +280,7 @@ public final class Caller {
 
     @Override
     public String toString() {
-        if (this == PROGRAM) {
+        if (isProgram()) {
             return "this program";
         }
         return isKnown() ? name + " " + roles : "unknown caller";

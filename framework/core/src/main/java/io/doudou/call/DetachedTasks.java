@@ -4,6 +4,7 @@ import static io.doudou.release.StricterRule.CONTEXT_OF_TASKS;
 import static io.doudou.release.StricterRule.CONTEXT_OF_THREADS;
 
 import io.doudou.api.Internal;
+import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
 import io.doudou.work.Work;
 
@@ -25,8 +26,11 @@ public final class DetachedTasks {
     /** Not a part of the work, which must stay empty so that a scope can bring its own. */
     private static final ScopedValue<StricterRule> PASSED_ON = ScopedValue.newInstance();
 
-    /** Bound in the program's own work, which may go on as a user. No other thread gets it. */
-    private static final ScopedValue<Boolean> IS_DECLARED = ScopedValue.newInstance();
+    /**
+     * Bound in the program's own work, which may go on as a user; true if the thread had no context
+     * before. No other thread gets it.
+     */
+    private static final ScopedValue<Boolean> DECLARED = ScopedValue.newInstance();
 
     /** A scope that was taken from running work, and bound on a thread that had none. */
     private static final Work.Key<Boolean> IS_CARRIED = new Work.Key<>();
@@ -50,6 +54,26 @@ public final class DetachedTasks {
         var continued = CONTINUED.get();
         var own = continued != CONTEXT_OF_THREADS && lacksContext() ? ruleOfThread() : null;
         return own == null ? continued : own;
+    }
+
+    /**
+     * Whether the current thread would run such a task without {@link Caller#PROGRAM}. Code that
+     * only wants the program's credentials says the same, so an attempt may still wait for it.
+     */
+    public static boolean isDeclared() {
+        return DECLARED.orElse(false)
+                && CallScope.current().requestId().isEmpty()
+                && ruleOfThread() != null;
+    }
+
+    /** The caller of event receivers and jobs. */
+    public static Caller impliedCaller() {
+        return OfProcess.IMPLIED_CALLER;
+    }
+
+    /** Earlier programs may compare their caller with {@code ==}. */
+    static Caller impliedCaller(Settings settings) {
+        return CONTEXT_OF_TASKS.binds(settings) ? Caller.IMPLIED_PROGRAM : Caller.PROGRAM;
     }
 
     /** Whether the current thread runs such a task. */
@@ -117,16 +141,20 @@ public final class DetachedTasks {
     static <R, X extends Throwable> R asOwnWork(CallableOp<? extends R, X> code) throws X {
         var work = Work.current();
         var own = work.with(IS_CARRIED, null).with(CONTINUED, null);
-        return ScopedValue.where(IS_DECLARED, true)
+        return ScopedValue.where(DECLARED, DECLARED.orElse(false) || lacksContext())
                 .<R, X>call(() -> own.equals(work) ? code.call() : own.<R, X>call(code));
     }
 
     private static boolean lacksContext() {
         var scope = CallScope.current();
         return IS_CARRIED.get() != null
-                || (scope.requestId().isEmpty()
-                        && !scope.caller().equals(Caller.PROGRAM)
-                        && !IS_DECLARED.isBound());
+                || (scope.requestId().isEmpty() && !isOfProgram(scope) && !DECLARED.isBound());
+    }
+
+    /** An event may lack a request id. A task that was only given its caller has no deadline. */
+    private static boolean isOfProgram(CallScope scope) {
+        return scope.caller() == Caller.PROGRAM
+                || (scope.caller() == Caller.IMPLIED_PROGRAM && scope.deadlineNanos().isPresent());
     }
 
     private static @Nullable StricterRule ruleOfThread() {
@@ -138,5 +166,10 @@ public final class DetachedTasks {
             return null;
         }
         return isOfOthers ? CONTEXT_OF_THREADS : CONTEXT_OF_TASKS;
+    }
+
+    /** Searches the defaults when they are first needed. */
+    private static final class OfProcess {
+        static final Caller IMPLIED_CALLER = impliedCaller(Settings.none());
     }
 }

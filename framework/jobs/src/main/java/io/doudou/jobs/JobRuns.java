@@ -2,6 +2,7 @@ package io.doudou.jobs;
 
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
+import io.doudou.call.DetachedTasks;
 import io.doudou.figure.Metric;
 import io.doudou.job.Job;
 import io.doudou.task.Worker;
@@ -51,6 +52,7 @@ final class JobRuns {
     private final Optional<JobLease> lease;
     private final Worker worker;
     private final RandomGenerator random;
+    private final Caller caller = DetachedTasks.impliedCaller();
     private volatile boolean isLeftToOthers;
 
     // Used by the worker only.
@@ -173,7 +175,7 @@ final class JobRuns {
     private boolean run() {
         try {
             CallScope.named(new UUID(random.nextLong(), random.nextLong()).toString())
-                    .with(Caller.PROGRAM)
+                    .with(caller)
                     .call(() -> CURRENT.call(job, this::runTask));
             return true;
         } catch (Throwable failure) {

@@ -279,6 +279,7 @@ public final class DoudouProcessor extends AbstractProcessor {
             new EscapingWrites(processingEnv, defaults).watch();
             new ForeignStages(processingEnv, defaults).watch();
             new CarriedCallers(processingEnv, defaults).watch();
+            new ComparedCallers(processingEnv, defaults).watch();
             new UnorderedReceivers(processingEnv, StricterRule.CONSISTENT_EVENTS.binds(defaults))
                     .watch();
         } catch (IllegalArgumentException | LinkageError otherCompiler) {

@@ -1,6 +1,7 @@
 package io.doudou.generator;
 
 import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
 
@@ -10,11 +11,13 @@ import io.doudou.release.StricterRule;
 import org.jspecify.annotations.Nullable;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.element.Modifier;
 import javax.lang.model.element.TypeElement;
 
 /**
@@ -38,6 +41,18 @@ final class EscapingWrites extends CallScanner {
             "this task may write through another class, and its pool does not know the transaction:"
                     + " write Parallel.on(pool), which lets it read and refuses its writes";
 
+    private static final String AWAITED =
+            "a transaction, a receiver or a method with @Once waits for this task, but what it may"
+                    + " write in Caller.PROGRAM.run stays after a rollback, and is repeated by each"
+                    + " attempt: write on this thread, or give the task to Parallel.executor() or"
+                    + " Parallel.on(pool); to keep a row after a rollback, write it outside of the"
+                    + " transaction, or use Inbox.keep";
+
+    private static final Pattern WAITS =
+            Pattern.compile(
+                    "java\\.(lang\\.Thread\\.join|util\\.concurrent\\.(\\w*(Future|Task)\\w*\\.(get|join)"
+                        + "|\\w+\\.(await\\w*|take)))");
+
     private static final Pattern GIVES_CONTEXT =
             Pattern.compile("io\\.doudou\\.call\\.Call(er|Scope)\\.(run|call)");
 
@@ -47,12 +62,15 @@ final class EscapingWrites extends CallScanner {
     private final Origins origins = new Origins(this);
     private final TaskStarts starts = new TaskStarts(this);
     private final ContextTypes types = new ContextTypes(environment.getElementUtils(), false);
+    private final RepeatedMethods repeated = new RepeatedMethods(environment);
+    private final ReleaseNumber defaults;
     private final boolean isError;
     private final boolean refusesPlainPools;
     private final Set<Tree> reported = new HashSet<>();
 
     EscapingWrites(ProcessingEnvironment environment, ReleaseNumber defaults) {
         super(environment);
+        this.defaults = defaults;
         this.isError = StricterRule.TRANSACTIONS_ACROSS_THREADS.binds(defaults);
         this.refusesPlainPools = StricterRule.CONTEXT_OF_THREADS.binds(defaults);
     }
@@ -60,13 +78,44 @@ final class EscapingWrites extends CallScanner {
     @Override
     public @Nullable Void visitMethodInvocation(MethodInvocationTree call, @Nullable Void unused) {
         if (nameOf(getCurrentPath()).equals(DATABASE + "transaction")) {
-            callsIn(getCurrentPath()).stream()
-                    .filter(starts::isOne)
-                    .forEach(this::checkInTransaction);
+            var calls = callsIn(getCurrentPath());
+            calls.stream().filter(starts::isOne).forEach(this::checkInTransaction);
+            checkOwnWork(calls);
         } else if (usesCommonPool() && writesWithoutContext()) {
             reportOnce(ON_COMMON_POOL, call);
         }
         return super.visitMethodInvocation(call, null);
+    }
+
+    @Override
+    public @Nullable Void visitMethod(MethodTree method, @Nullable Void unused) {
+        super.visitMethod(method, null);
+        if (method.getBody() != null
+                && trees.getElement(getCurrentPath()) instanceof ExecutableElement element
+                && element.getModifiers().contains(Modifier.PUBLIC)
+                && repeated.includes(element)) {
+            checkOwnWork(callsIn(getCurrentPath()));
+        }
+        return null;
+    }
+
+    /** Work that a transaction waits for is a part of it, whatever the task declares. */
+    private void checkOwnWork(List<TreePath> ofTransaction) {
+        boolean waits = ofTransaction.stream().map(this::nameOf).anyMatch(WAITS.asMatchPredicate());
+        for (var start : ofTransaction) {
+            if (starts.losesContext(start)
+                    && (waits || starts.isInParallelStream(start))
+                    && writesAsProgram(start)
+                    && reported.add(start.getLeaf())) {
+                report(StricterRule.CONTEXT_OF_TASKS, defaults, AWAITED, start.getLeaf());
+            }
+        }
+    }
+
+    private boolean writesAsProgram(TreePath start) {
+        var calls = tasksOf(start).stream().flatMap(it -> callsIn(it).stream()).toList();
+        return calls.stream().anyMatch(it -> TaskStarts.runsAsProgram(it.getLeaf()))
+                && calls.stream().anyMatch(it -> writes(it) || mayWrite(it));
     }
 
     private void checkInTransaction(TreePath start) {

@@ -3,6 +3,7 @@ package io.doudou.generator;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.Tree;
 import com.sun.source.util.TreePath;
 
 import java.util.List;
@@ -50,7 +51,11 @@ record TaskStarts(CallScanner scanner) {
     /** Such a task says that it does not belong to the transaction. */
     private static boolean isOfProgram(TreePath task) {
         return task.getLeaf() instanceof LambdaExpressionTree lambda
-                && lambda.getBody() instanceof MethodInvocationTree call
+                && runsAsProgram(lambda.getBody());
+    }
+
+    static boolean runsAsProgram(Tree code) {
+        return code instanceof MethodInvocationTree call
                 && call.getMethodSelect().toString().matches("(.*\\.)?PROGRAM\\.(run|call)");
     }
 

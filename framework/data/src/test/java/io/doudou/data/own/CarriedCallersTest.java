@@ -97,6 +97,19 @@ class CarriedCallersTest {
         assertThat(Sources.compile(false, files, "-Adoudou.defaults=0.8.0").problems()).isEmpty();
     }
 
+    @ParameterizedTest
+    @CsvSource({"0.8.0, ERROR .*PROGRAM.equals.*", "0.7.0, WARNING .*0.8.0 on."})
+    void theProgramIsComparedWithEquals(String defaults, String problem) {
+        var problems =
+                compile(
+                        defaults,
+                        "boolean isOwn = user == Caller.PROGRAM;",
+                        "isOwn = Caller.PROGRAM != given;",
+                        "isOwn = Caller.PROGRAM.equals(user) || user == Caller.UNKNOWN;");
+
+        assertThat(problems).hasSize(2).allMatch(it -> it.matches(problem));
+    }
+
     @Test
     void earlierDefaultsWarn() {
         assertThat(compile("0.6.0", "pool.execute(() -> user.run(work));"))

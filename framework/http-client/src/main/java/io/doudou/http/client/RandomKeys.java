@@ -4,6 +4,8 @@ import io.doudou.call.DetachedTasks;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
 
+import org.jspecify.annotations.Nullable;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.Set;
@@ -38,13 +40,13 @@ public final class RandomKeys {
      */
     @SuppressWarnings("exports") // Only Doudou's modules read this package.
     public void check(String call, StricterRule since) {
-        var ofTask = hasAttempts.getAsBoolean() ? DetachedTasks.rule() : null;
+        var ofTask = hasAttempts.getAsBoolean() ? ruleOfTask() : null;
         if (ofTask == null) {
             return;
         }
         var rule = ofTask.orLater(since);
         var problem =
-                "%s is called in a task without a context, so each attempt of the code that started it would repeat the call: give the task to Parallel.executor() or Parallel.on(pool), or pass a key of your own; for work of the program itself, use Caller.PROGRAM.run"
+                "%s is called in a task without a context, so each attempt of the code that started it would repeat the call: give the task to Parallel.executor() or Parallel.on(pool), and use Caller.PROGRAM.run there if it needs the program's rights; or pass a key of your own with withIdempotencyKey, such as the id of a consumer's message"
                         .formatted(call);
         if (rule.binds(settings)) {
             // The exception may go into a future that the program never reads.
@@ -56,6 +58,11 @@ public final class RandomKeys {
         if (warned.add(warning)) {
             log.log(Level.WARNING, warning);
         }
+    }
+
+    private static @Nullable StricterRule ruleOfTask() {
+        var rule = DetachedTasks.rule();
+        return rule == null && DetachedTasks.isDeclared() ? StricterRule.CONTEXT_OF_TASKS : rule;
     }
 
     /** The generated client, and the lines that have called it. */
