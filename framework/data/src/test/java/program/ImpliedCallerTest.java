@@ -68,6 +68,8 @@ class ImpliedCallerTest {
 
         assertThatThrownBy(() -> runOnce(kind, asCaller)).hasStackTraceContaining(REFUSAL);
         assertThatThrownBy(() -> runOnce(kind, inScope)).hasStackTraceContaining(REFUSAL);
+        assertThatThrownBy(() -> runOnce(kind, () -> Caller.PROGRAM.run(asCaller)))
+                .hasStackTraceContaining(REFUSAL);
         assertThat(postings.countAll()).isZero();
     }
 
@@ -80,9 +82,10 @@ class ImpliedCallerTest {
                     runAs(Caller.current(), Runnable::run);
                     runAs(Caller.current(), Parallel.on(pool));
                     runAs(Caller.PROGRAM, pool);
+                    Caller.PROGRAM.run(() -> runAs(Caller.current(), Parallel.on(pool)));
                 });
 
-        assertThat(postings.countAll()).isEqualTo(3);
+        assertThat(postings.countAll()).isEqualTo(4);
     }
 
     @ParameterizedTest

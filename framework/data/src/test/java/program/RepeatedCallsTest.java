@@ -100,9 +100,13 @@ class RepeatedCallsTest {
         addInbox();
         Runnable ofProgram = () -> Caller.PROGRAM.run(payment);
         Runnable ofUser = () -> Caller.PROGRAM.run(() -> Caller.named("ada").run(ofProgram));
+        Runnable onwards =
+                () ->
+                        Caller.PROGRAM.run(
+                                () -> Bounded.joined(runAsync(payment, Parallel.executor())));
 
         try (var pool = Executors.newFixedThreadPool(1)) {
-            for (var task : List.of(ofProgram, ofUser)) {
+            for (var task : List.of(ofProgram, ofUser, onwards)) {
                 assertThatThrownBy(() -> Bounded.joined(runAsync(task, pool)))
                         .hasStackTraceContaining(PROBLEM);
             }

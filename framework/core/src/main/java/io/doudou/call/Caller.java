@@ -40,13 +40,13 @@ public final class Caller {
      * learns these from the credentials. Copies, such as those of {@link #withRoles}, are not the
      * program.
      *
-     * <p>Compare it with {@code equals}. With the defaults 0.8.0, jobs and receivers have an equal
-     * caller, whose {@link #run} does not declare a task the program's own work.
+     * <p>Compare it with {@code equals}. With the defaults 0.8.0, requests, jobs and receivers have
+     * an equal caller, whose {@link #run} does not declare a task the program's own work.
      */
     public static final Caller PROGRAM =
             new Caller("", Set.of(), Map.of(), null, null, null, null, false);
 
-    /** The program where no code has chosen it, so a task that gets it may belong to an event. */
+    /** The program within a request, an event or a job. A task that gets it may belong to those. */
     static final Caller IMPLIED_PROGRAM =
             new Caller("", Set.of(), Map.of(), null, null, null, null, false);
 
@@ -251,7 +251,7 @@ public final class Caller {
     /** Like {@link #run}, for work that has a result. */
     public <R, X extends Throwable> R call(ScopedValue.CallableOp<? extends R, X> work) throws X {
         return this == PROGRAM
-                ? DetachedTasks.<R, X>asOwnWork(() -> bound(work))
+                ? DetachedTasks.<R, X>asOwnWork(() -> DetachedTasks.callerOfOwnWork().bound(work))
                 : this.<R, X>bound(work);
     }
 

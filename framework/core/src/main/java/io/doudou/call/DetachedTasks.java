@@ -32,6 +32,9 @@ public final class DetachedTasks {
      */
     private static final ScopedValue<Boolean> DECLARED = ScopedValue.newInstance();
 
+    /** Bound in a task of {@link Parallel} that has started where {@link #isDeclared} was true. */
+    private static final ScopedValue<Boolean> IS_OF_DECLARED = ScopedValue.newInstance();
+
     /** A scope that was taken from running work, and bound on a thread that had none. */
     private static final Work.Key<Boolean> IS_CARRIED = new Work.Key<>();
 
@@ -61,14 +64,23 @@ public final class DetachedTasks {
      * only wants the program's credentials says the same, so an attempt may still wait for it.
      */
     public static boolean isDeclared() {
-        return DECLARED.orElse(false)
+        boolean isPassedOn = IS_OF_DECLARED.isBound();
+        return (isPassedOn || DECLARED.orElse(false))
                 && CallScope.current().requestId().isEmpty()
-                && ruleOfThread() != null;
+                && (isPassedOn || ruleOfThread() != null);
     }
 
     /** The caller of event receivers and jobs. */
     public static Caller impliedCaller() {
         return OfProcess.IMPLIED_CALLER;
+    }
+
+    /** The caller in {@code Caller.PROGRAM.run}. A request or an event may wait for its tasks. */
+    static Caller callerOfOwnWork() {
+        var scope = CallScope.current();
+        return scope.requestId().isEmpty() && scope.deadlineNanos().isEmpty()
+                ? Caller.PROGRAM
+                : impliedCaller();
     }
 
     /** Earlier programs may compare their caller with {@code ==}. */
@@ -111,6 +123,9 @@ public final class DetachedTasks {
 
     /** Returns a task that is detached if the current thread, which submits it, may be. */
     static Runnable passOn(Runnable task, Work work) {
+        if (isDeclared()) {
+            return () -> ScopedValue.where(IS_OF_DECLARED, true).run(task);
+        }
         // The timer of a delayed executor has only our frames, so it has no rule of its own.
         if (work.isEmpty() && ThreadOrigin.isOfOthers() && !ThreadOrigin.runsPeriodicTaskOrTest()) {
             return detached(task, CONTEXT_OF_THREADS);

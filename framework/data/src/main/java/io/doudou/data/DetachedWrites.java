@@ -17,9 +17,9 @@ record DetachedWrites(Connections connections, ReleaseNumber defaults)
             "this write runs in a task that has not got the context of the code that started it, or"
                 + " in a service that such a task calls, so a rollback there would not undo it:"
                 + " write on that code's thread, or give the task to Parallel.executor() or"
-                + " Parallel.on(pool); for work of the program itself, such as that of a consumer,"
-                + " or of several requests, run the task in Caller.PROGRAM.run, whose writes stay"
-                + " after a rollback";
+                + " Parallel.on(pool); only for work that no transaction has started, such as that"
+                + " of a consumer, run the task in Caller.PROGRAM.run, whose writes stay after a"
+                + " rollback, and are repeated by a retry";
 
     boolean refuses(StricterRule rule) {
         return rule.binds(defaults);

@@ -12,13 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.VariableElement;
+import javax.lang.model.type.DeclaredType;
 
-/** Reports {@code ==} with {@code Caller.PROGRAM}, because receivers and jobs have an equal one. */
+/** Reports {@code ==} of callers, because the program has two equal ones. */
 final class ComparedCallers extends BodyScanner {
 
     private static final String PROBLEM =
-            "the caller of an event receiver or a job may be another object than Caller.PROGRAM:"
-                    + " compare with Caller.PROGRAM.equals(caller)";
+            "the current caller may equal Caller.PROGRAM, and be another object:"
+                    + " compare callers with equals";
 
     private final ReleaseNumber defaults;
 
@@ -31,17 +32,18 @@ final class ComparedCallers extends BodyScanner {
     public @Nullable Void visitBinary(BinaryTree operation, @Nullable Void unused) {
         var kind = operation.getKind();
         if ((kind == Tree.Kind.EQUAL_TO || kind == Tree.Kind.NOT_EQUAL_TO)
-                && (isProgram(operation.getLeftOperand())
-                        || isProgram(operation.getRightOperand()))) {
+                && mayBeProgram(operation.getLeftOperand())
+                && mayBeProgram(operation.getRightOperand())) {
             report(StricterRule.CONTEXT_OF_TASKS, defaults, PROBLEM, operation);
         }
         return super.visitBinary(operation, null);
     }
 
-    private boolean isProgram(ExpressionTree operand) {
-        return trees.getElement(new TreePath(getCurrentPath(), operand))
-                        instanceof VariableElement field
-                && field.getSimpleName().contentEquals("PROGRAM")
-                && String.valueOf(field.getEnclosingElement()).equals("io.doudou.call.Caller");
+    private boolean mayBeProgram(ExpressionTree operand) {
+        var path = new TreePath(getCurrentPath(), operand);
+        return trees.getTypeMirror(path) instanceof DeclaredType type
+                && type.asElement().toString().equals("io.doudou.call.Caller")
+                && !(trees.getElement(path) instanceof VariableElement constant
+                        && constant.getSimpleName().contentEquals("UNKNOWN"));
     }
 }

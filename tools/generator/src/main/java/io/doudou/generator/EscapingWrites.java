@@ -41,17 +41,11 @@ final class EscapingWrites extends CallScanner {
             "this task may write through another class, and its pool does not know the transaction:"
                     + " write Parallel.on(pool), which lets it read and refuses its writes";
 
-    private static final String AWAITED =
-            "a transaction, a receiver or a method with @Once waits for this task, but what it may"
+    private static final String OF_PROGRAM =
+            "a transaction, a receiver or a method with @Once starts this task, but what it may"
                     + " write in Caller.PROGRAM.run stays after a rollback, and is repeated by each"
-                    + " attempt: write on this thread, or give the task to Parallel.executor() or"
-                    + " Parallel.on(pool); to keep a row after a rollback, write it outside of the"
-                    + " transaction, or use Inbox.keep";
-
-    private static final Pattern WAITS =
-            Pattern.compile(
-                    "java\\.(lang\\.Thread\\.join|util\\.concurrent\\.(\\w*(Future|Task)\\w*\\.(get|join)"
-                        + "|\\w+\\.(await\\w*|take)))");
+                    + " attempt: write on this thread, or start the task in database.afterCommit;"
+                    + " if it only reads, give it to Parallel.executor() or Parallel.on(pool)";
 
     private static final Pattern GIVES_CONTEXT =
             Pattern.compile("io\\.doudou\\.call\\.Call(er|Scope)\\.(run|call)");
@@ -81,6 +75,8 @@ final class EscapingWrites extends CallScanner {
             var calls = callsIn(getCurrentPath());
             calls.stream().filter(starts::isOne).forEach(this::checkInTransaction);
             checkOwnWork(calls);
+        } else if (nameOf(getCurrentPath()).equals("io.doudou.broker.Listeners.once")) {
+            checkOwnWork(callsIn(getCurrentPath()));
         } else if (usesCommonPool() && writesWithoutContext()) {
             reportOnce(ON_COMMON_POOL, call);
         }
@@ -99,21 +95,18 @@ final class EscapingWrites extends CallScanner {
         return null;
     }
 
-    /** Work that a transaction waits for is a part of it, whatever the task declares. */
+    /** Work that a transaction starts is a part of it, whatever the task declares. */
     private void checkOwnWork(List<TreePath> ofTransaction) {
-        boolean waits = ofTransaction.stream().map(this::nameOf).anyMatch(WAITS.asMatchPredicate());
-        for (var start : ofTransaction) {
-            if (starts.losesContext(start)
-                    && (waits || starts.isInParallelStream(start))
-                    && writesAsProgram(start)
-                    && reported.add(start.getLeaf())) {
-                report(StricterRule.CONTEXT_OF_TASKS, defaults, AWAITED, start.getLeaf());
-            }
-        }
+        ofTransaction.stream()
+                .filter(starts::mayLoseContext)
+                .filter(it -> writesAsProgram(tasksOf(it).isEmpty() ? ofTransaction : callsIn(it)))
+                .findFirst()
+                .map(TreePath::getLeaf)
+                .filter(reported::add)
+                .ifPresent(it -> report(StricterRule.CONTEXT_OF_TASKS, defaults, OF_PROGRAM, it));
     }
 
-    private boolean writesAsProgram(TreePath start) {
-        var calls = tasksOf(start).stream().flatMap(it -> callsIn(it).stream()).toList();
+    private boolean writesAsProgram(List<TreePath> calls) {
         return calls.stream().anyMatch(it -> TaskStarts.runsAsProgram(it.getLeaf()))
                 && calls.stream().anyMatch(it -> writes(it) || mayWrite(it));
     }

@@ -1,6 +1,7 @@
 package io.doudou.generator;
 
 import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.Tree;
@@ -24,6 +25,13 @@ record TaskStarts(CallScanner scanner) {
                         + "|CompletableFuture\\.(run|supply)Async)"
                         + "|java\\.lang\\.Thread\\.(<init>|startVirtualThread|Builder\\.start)");
 
+    private static final Pattern STARTS_OTHER_TASKS =
+            Pattern.compile(
+                    "java\\.util\\.concurrent\\.\\w*Executor\\w*\\.(invokeA(ll|ny)|schedule)");
+
+    private static final Pattern IS_STAGE =
+            Pattern.compile(Origins.FUTURE + "(then|when|handle|exceptionally)\\w*");
+
     /** A method reference such as {@code pool::execute} is none, because it shows no task. */
     boolean isOne(TreePath call) {
         return !CallScanner.tasksOf(call).isEmpty()
@@ -33,11 +41,29 @@ record TaskStarts(CallScanner scanner) {
 
     /** Whether it is one, and not visibly with {@code Parallel}. */
     boolean losesContext(TreePath call) {
-        return isOne(call)
-                && (scanner.nameOf(call).startsWith("java.lang.Thread.")
-                        || isInParallelStream(call)
-                        || isFutureWithoutExecutor(call)
-                        || new Origins(scanner).usesPlainPool(call));
+        return isOne(call) && hasPlainThread(call);
+    }
+
+    /** The same, also for a task that is not written in its place, and for a stage behind one. */
+    boolean mayLoseContext(TreePath call) {
+        if (call.getLeaf() instanceof MemberReferenceTree) {
+            return false;
+        }
+        var name = scanner.nameOf(call);
+        if (IS_STAGE.matcher(name).matches()) {
+            return scanner.callsIn(call).stream().anyMatch(this::losesContext);
+        }
+        return (isOne(call)
+                        || STARTS_TASK.matcher(name).matches()
+                        || STARTS_OTHER_TASKS.matcher(name).matches())
+                && hasPlainThread(call);
+    }
+
+    private boolean hasPlainThread(TreePath call) {
+        return scanner.nameOf(call).startsWith("java.lang.Thread.")
+                || isInParallelStream(call)
+                || isFutureWithoutExecutor(call)
+                || new Origins(scanner).usesPlainPool(call);
     }
 
     /** The calls that its tasks make, unless they are the program's own. */
@@ -48,7 +74,7 @@ record TaskStarts(CallScanner scanner) {
                 .toList();
     }
 
-    /** Such a task says that it does not belong to the transaction. */
+    /** The rules of 0.6.0 take such a task for one that does not belong to the transaction. */
     private static boolean isOfProgram(TreePath task) {
         return task.getLeaf() instanceof LambdaExpressionTree lambda
                 && runsAsProgram(lambda.getBody());

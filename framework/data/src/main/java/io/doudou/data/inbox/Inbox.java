@@ -1,7 +1,6 @@
 package io.doudou.data.inbox;
 
 import io.doudou.api.Api;
-import io.doudou.call.Attribution;
 import io.doudou.call.once.OnceKey;
 import io.doudou.call.once.OnceScope;
 import io.doudou.call.once.OnceStore;
@@ -176,10 +175,11 @@ public final class Inbox implements Resource, OnceStore {
     /**
      * Runs a write that stays although the handler then throws, such as the record of a declined
      * payment. After a rollback it runs again, in a transaction of its own, so it must only write
-     * to the inbox's database. Outside of a handler it just runs.
+     * to the inbox's database. Outside of a handler it just runs, with a warning if a transaction
+     * is open.
      */
     public static void keep(Runnable write) {
-        KeptWrites.keep(Attribution.keepingTenant(write));
+        KeptWrites.keep(write);
     }
 
     /** For the framework. */

@@ -1,15 +1,18 @@
 package io.doudou.data.inbox;
 
+import io.doudou.call.Attribution;
 import io.doudou.data.Database;
 import io.doudou.data.Housekeeping;
 import io.doudou.data.OutcomeUnknown;
 import io.doudou.data.engine.Interrupts;
+import io.doudou.warning.WarnOnce;
 import io.doudou.work.ConfinedPart;
 import io.doudou.work.Handover;
 import io.doudou.work.Work;
 
 import org.jspecify.annotations.Nullable;
 
+import java.lang.System.Logger.Level;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -21,6 +24,7 @@ import java.util.concurrent.Callable;
 final class KeptWrites implements ConfinedPart {
 
     private static final Work.Key<KeptWrites> CURRENT = new Work.Key<>();
+    private static final WarnOnce OUTSIDE = new WarnOnce();
 
     private final Database database;
     private final List<Runnable> uncommitted = new ArrayList<>();
@@ -29,8 +33,22 @@ final class KeptWrites implements ConfinedPart {
         this.database = database;
     }
 
-    /** Runs a write; outside of an attempt, nothing else happens. */
+    /** Runs a write. Outside of an attempt, no transaction would run it again. */
     static void keep(Runnable write) {
+        var origin = write.getClass();
+        if (CURRENT.get() == null && Work.isInTransaction() && OUTSIDE.isDue(origin)) {
+            System.getLogger(Inbox.class.getName())
+                    .log(
+                            Level.WARNING,
+                            "Inbox.keep keeps nothing outside of a method with @Once and a receiver"
+                                + " with once(), so a rollback undoes this write: do it after the"
+                                + " transaction",
+                            new IllegalStateException("called here"));
+        }
+        runAndRemember(Attribution.keepingTenant(write));
+    }
+
+    private static void runAndRemember(Runnable write) {
         write.run();
         var kept = CURRENT.get();
         if (kept != null) {
@@ -78,7 +96,7 @@ final class KeptWrites implements ConfinedPart {
         RuntimeException first = null;
         for (var write : List.copyOf(uncommitted)) {
             try {
-                Interrupts.deferring(() -> database.transaction(() -> keep(write)));
+                Interrupts.deferring(() -> database.transaction(() -> runAndRemember(write)));
             } catch (RuntimeException failure) {
                 first = first == null ? failure : first;
             }

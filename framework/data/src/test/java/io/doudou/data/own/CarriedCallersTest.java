@@ -98,13 +98,14 @@ class CarriedCallersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0.8.0, ERROR .*PROGRAM.equals.*", "0.7.0, WARNING .*0.8.0 on."})
+    @CsvSource({"0.8.0, ERROR .*callers with equals", "0.7.0, WARNING .*0.8.0 on."})
     void theProgramIsComparedWithEquals(String defaults, String problem) {
         var problems =
                 compile(
                         defaults,
                         "boolean isOwn = user == Caller.PROGRAM;",
-                        "isOwn = Caller.PROGRAM != given;",
+                        "isOwn = kept != given;",
+                        "isOwn = given == null;",
                         "isOwn = Caller.PROGRAM.equals(user) || user == Caller.UNKNOWN;");
 
         assertThat(problems).hasSize(2).allMatch(it -> it.matches(problem));

@@ -132,11 +132,18 @@ class EscapingWritesTest {
                                 inTransaction("database.afterCommit(() -> later(pool));"),
                                 inTransaction(
                                         "java.util.List.<Runnable>of().forEach(pool::execute);"),
-                                inTransaction(
-                                        "pool.execute(() ->"
-                                            + " io.doudou.call.Caller.PROGRAM.run(this::free));"),
                                 "pool.execute(() -> database.transaction(() -> { free(); }));"))
                 .isEmpty();
+    }
+
+    @Test
+    void aTaskOfTheProgramOnlyGetsAWarningWithEarlierDefaults() {
+        var task = "pool.execute(() -> io.doudou.call.Caller.PROGRAM.run(this::free));";
+
+        assertThat(compile("0.6.0", inTransaction(task)))
+                .singleElement()
+                .asString()
+                .matches("WARNING .*0.8.0 on.");
     }
 
     private static String inTransaction(String code) {

@@ -46,7 +46,7 @@ public final class RandomKeys {
         }
         var rule = ofTask.orLater(since);
         var problem =
-                "%s is called in a task without a context, so each attempt of the code that started it would repeat the call: give the task to Parallel.executor() or Parallel.on(pool), and use Caller.PROGRAM.run there if it needs the program's rights; or pass a key of your own with withIdempotencyKey, such as the id of a consumer's message"
+                "%s is called in a task without a context, so each attempt of the code that started it would repeat the call: start the task with Parallel.executor() or Parallel.on(pool), and use Caller.PROGRAM.run in it if it needs the program's rights; in a consumer, give each call a key of its own with withIdempotencyKey"
                         .formatted(call);
         if (rule.binds(settings)) {
             // The exception may go into a future that the program never reads.

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The compiler names the program's own task that is in truth a part of a transaction. */
-class AwaitedTasksTest {
+class TasksOfProgramTest {
 
     private static final String DESK =
             """
@@ -55,15 +55,20 @@ class AwaitedTasksTest {
                     void book() { database.transaction(() -> { await(); }); }
                     public void postBooking(long id) { await(); }
                     public void booked(Booked event) { await(); }
+                    Object listeners() { return BookingsTopics.onBooked(_ -> await()).queue("desk").once(); }
+                    public void postBooking(long id) { pool.execute(() -> PROGRAM.run(this::free)); }
+                    public void postBooking(long id) { Runnable task = () -> PROGRAM.run(this::free); pool.execute(task); }
+                    public void postBooking(long id) { try { pool.invokeAll(java.util.List.of(() -> PROGRAM.call(() -> rooms().delete(id)))); } catch (InterruptedException _) {} }
+                    public void postBooking(long id) { CompletableFuture.supplyAsync(() -> 1, pool).thenRun(() -> PROGRAM.run(this::free)); }
                     public void postBooking(long id) { database.transaction(() -> { await(); }); }
                     public void postBooking(long id) { CompletableFuture.runAsync(() -> PROGRAM.run(audit::note)).join(); }
                     public void postBooking(long id) { java.util.List.of(1).parallelStream().forEach(_ -> PROGRAM.run(this::free)); }
                     """)
-    void aTaskThatItWaitsForMayNotWrite(String method) {
+    void aTaskThatItStartsMayNotWrite(String method) {
         assertThat(compile("0.8.0", method))
                 .singleElement()
                 .asString()
-                .matches("ERROR .* waits for this task.*");
+                .matches("ERROR .* starts this task.*");
     }
 
     @ParameterizedTest
@@ -73,7 +78,8 @@ class AwaitedTasksTest {
                     """
                     public void postNote(long id) { await(); }
                     public void postBooking(long id) { database.afterCommit(this::await); }
-                    public void postBooking(long id) { pool.execute(() -> PROGRAM.run(this::free)); }
+                    public void postBooking(long id) { PROGRAM.run(this::free); pool.execute(() -> {}); }
+                    public void postBooking(long id) { PROGRAM.run(this::free); java.util.List.<Runnable>of().forEach(pool::execute); }
                     public void postBooking(long id) { CompletableFuture.runAsync(() -> PROGRAM.run(rooms()::countAll)).join(); }
                     public void booked(Booked event) { CompletableFuture.runAsync(() -> PROGRAM.run(this::free), Parallel.on(pool)).join(); }
                     """)
