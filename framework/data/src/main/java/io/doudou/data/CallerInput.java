@@ -2,6 +2,7 @@ package io.doudou.data;
 
 import static java.util.stream.Collectors.joining;
 
+import io.doudou.call.Tenant;
 import io.doudou.fault.Fault;
 
 import org.jooq.Condition;
@@ -37,9 +38,16 @@ record CallerInput(RecordTable<?> table, List<Column<?>> columns, Dialect dialec
         }
         return columns.stream()
                 .filter(column -> column.type().plain() == ColumnTypes.STRING)
+                .filter(CallerInput::tellsRowsApart)
                 .map(column -> contains(field(column).coerce(String.class), text))
                 .reduce(Condition::or)
                 .orElse(DSL.falseCondition());
+    }
+
+    /** A part of the tenant's own id would match all of its rows. */
+    private static boolean tellsRowsApart(Column<?> column) {
+        return !column.is(Column.Trait.TENANT)
+                || Tenant.find().filter(Tenant.ALL::equals).isPresent();
     }
 
     /** SQLite ignores the case only of ASCII letters, so it gets a pattern with both cases. */

@@ -455,7 +455,7 @@ public abstract class Dao<R, K> {
 
     /**
      * A search condition: any text column contains this text, ignoring case. The empty text matches
-     * every row.
+     * every row. The tenant's column counts only in {@code Tenant.ALL}.
      */
     public final Condition containing(String text) {
         return input(sql.columns()).containing(text);

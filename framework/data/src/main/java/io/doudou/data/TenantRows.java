@@ -3,6 +3,8 @@ package io.doudou.data;
 import org.jooq.Condition;
 import org.jooq.Field;
 import org.jooq.Record;
+import org.jooq.RenderContext;
+import org.jooq.impl.CustomField;
 import org.jooq.impl.DSL;
 import org.jooq.impl.TableImpl;
 
@@ -39,10 +41,22 @@ final class TenantRows extends TableImpl<Record> {
     static Condition condition(RecordTable<?> table, Dialect dialect) {
         var column = Objects.requireNonNull(table.tenant());
         var field = (Field<Object>) table.columns()[column.index()];
-        var value = DSL.inline(column.current(), field);
+        var value = withoutIndex(DSL.inline(column.current(), field));
         return field.eq(
                 column.needsCollation(dialect)
                         ? DSL.field("{0} collate utf8mb4_bin", field.getDataType(), value)
                         : value);
+    }
+
+    /** jOOQ's {@code bind(index, value)} counts each literal that it sees. */
+    private static <T> Field<T> withoutIndex(Field<T> literal) {
+        return CustomField.of(
+                literal.getName(),
+                literal.getDataType(),
+                context -> {
+                    if (context instanceof RenderContext) {
+                        context.visit(literal);
+                    }
+                });
     }
 }

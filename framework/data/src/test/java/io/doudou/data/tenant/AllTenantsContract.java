@@ -78,6 +78,38 @@ abstract class AllTenantsContract {
     }
 
     @Test
+    void aSearchLooksAtTheTenantsIdOnlyAcrossTenants() {
+        var shown = List.of(METER.ORG, METER.CODE);
+
+        assertThat(ACME.call(() -> meters.count(meters.containing("me")))).isZero();
+        assertThat(ACME.call(() -> meters.deleteWhere(meters.containing("acme", shown)))).isZero();
+        assertThat(ACME.call(() -> meters.count(meters.containing("M1", shown)))).isOne();
+        assertThat(Tenant.ALL.call(() -> meters.count(meters.containing("acme")))).isOne();
+    }
+
+    @Test
+    void theTenantTakesNoIndexOfABindValue() {
+        var jooq = database.jooq();
+        ACME.run(
+                () -> {
+                    meters.insert(new Meter("m2", "", 3));
+                    var joined =
+                            jooq.select(METER.CODE)
+                                    .from(METER)
+                                    .leftJoin(BILL)
+                                    .on(BILL.METER.eq(METER.CODE))
+                                    .where(METER.CODE.eq("m1"));
+                    var nested =
+                            jooq.deleteFrom(METER)
+                                    .where(DSL.exists(DSL.selectFrom(BILL)), METER.CODE.eq("m3"));
+
+                    assertThat(joined.bind(1, "m2").fetch(METER.CODE)).containsExactly("m2");
+                    assertThat(nested.bind(1, "m2").execute()).isOne();
+                    assertThat(meters.selectAll()).extracting(Meter::code).containsExactly("m1");
+                });
+    }
+
+    @Test
     void groupsByAKeyOfEachTenantAreRefusedWhateverTheRowsAre() {
         List<Runnable> merging =
                 List.of(
