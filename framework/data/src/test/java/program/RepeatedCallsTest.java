@@ -1,5 +1,7 @@
 package program;
 
+import static io.doudou.testkit.Eventually.eventually;
+
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -7,6 +9,8 @@ import static java.util.concurrent.CompletableFuture.runAsync;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.doudou.app.Application;
+import io.doudou.broker.Message;
+import io.doudou.broker.SubscriptionOptions;
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
 import io.doudou.call.Parallel;
@@ -160,6 +164,23 @@ class RepeatedCallsTest {
             Bounded.joined(runAsync(payment(services.client("bank"))));
         }
         assertThat(payments).hasValue(2);
+    }
+
+    @Test
+    void aReceiverWithoutOnceIsWarnedOnceForEachPlace() {
+        var payment = payment(clientOfShop("0.8.0"));
+        var calls = List.of(payment, payment, payment);
+        shop.subscribe("orders", _ -> calls.forEach(Runnable::run), SubscriptionOptions.defaults())
+                .start();
+
+        try (var log = new LogLines(Application.class)) {
+            shop.broker().publish("orders", Message.of("placed"));
+            eventually(() -> payments.get() == 3);
+            assertThat(log.with("subscribe with once()"))
+                    .singleElement()
+                    .asString()
+                    .startsWith("WARNING");
+        }
     }
 
     @Test

@@ -238,7 +238,8 @@ public final class Database implements Resource {
      *     services respond with 400
      */
     public <T> PageOf<T> page(Select<?> query, Page page, Class<T> type) {
-        return new QueryPages(jooq(), statements.pageLimit()).page(query, page, type);
+        return new QueryPages(jooq(), statements.pageLimit(), connections.tenants())
+                .page(query, page, type);
     }
 
     /**

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Reads one page of any query, within the limit of the DAOs' pages. Thread-safe. */
-record QueryPages(DSLContext jooq, PageLimit limit) {
+record QueryPages(DSLContext jooq, PageLimit limit, TenantTables tenants) {
 
     <T> PageOf<T> page(Select<?> query, Page page, Class<T> type) {
         requireAllRows(query);
@@ -37,7 +37,7 @@ record QueryPages(DSLContext jooq, PageLimit limit) {
                     "the page sets the limit and the offset of its query: remove them");
         }
         // The query is only rendered, and on the module path one of a tenant cannot seek backwards.
-        if (Tenant.ALL.call(() -> seeks(query))) {
+        if (Tenant.ALL.call(() -> tenants.unchecked(() -> seeks(query)))) {
             throw new IllegalArgumentException(
                     "a page counts from the first row of its query: remove seek(...), or fetch the"
                             + " query with limit(...)");

@@ -41,6 +41,12 @@ final class EscapingWrites extends CallScanner {
             "this task may write through another class, and its pool does not know the transaction:"
                     + " write Parallel.on(pool), which lets it read and refuses its writes";
 
+    private static final String UNSEEN =
+            "this task writes in a pool without a context, where the write is refused and nothing"
+                    + " reads the exception: start it with Parallel.on(pool), within a transaction"
+                    + " or a method with @Once in database.afterCommit; for work of the program"
+                    + " itself, use Caller.PROGRAM.run";
+
     private static final String OF_PROGRAM =
             "a transaction, a receiver or a method with @Once starts this task, but what it may"
                     + " write in Caller.PROGRAM.run stays after a rollback, and is repeated by each"
@@ -79,6 +85,10 @@ final class EscapingWrites extends CallScanner {
             checkOwnWork(callsIn(getCurrentPath()));
         } else if (usesCommonPool() && writesWithoutContext()) {
             reportOnce(ON_COMMON_POOL, call);
+        } else if (starts.isDroppedInPlainPool(getCurrentPath())
+                && writesWithoutContext()
+                && reported.add(call)) {
+            report(StricterRule.CONTEXT_OF_TASKS, defaults, UNSEEN, call);
         }
         return super.visitMethodInvocation(call, null);
     }

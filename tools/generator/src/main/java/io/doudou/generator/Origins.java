@@ -102,6 +102,14 @@ final class Origins {
         return pool.filter(it -> !isOwnExecutor(it) && !isDeclaredWithParallel(it)).isPresent();
     }
 
+    /** Whether a call's receiver is a variable whose declaration shows such a pool. */
+    boolean isOnPoolOfExecutors(TreePath call) {
+        return receiverOf(call).map(scanner.trees::getElement).orElse(null)
+                        instanceof VariableElement pool
+                && scanner.trees.getTree(pool) instanceof VariableTree declaration
+                && String.valueOf(declaration.getInitializer()).startsWith("Executors.new");
+    }
+
     /** A constructor may do so too. */
     private boolean isDeclaredWithParallel(TreePath name) {
         return scanner.trees.getElement(name) instanceof VariableElement variable

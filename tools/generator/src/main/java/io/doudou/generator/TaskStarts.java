@@ -1,5 +1,6 @@
 package io.doudou.generator;
 
+import com.sun.source.tree.ExpressionStatementTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
@@ -57,6 +58,14 @@ record TaskStarts(CallScanner scanner) {
                         || STARTS_TASK.matcher(name).matches()
                         || STARTS_OTHER_TASKS.matcher(name).matches())
                 && hasPlainThread(call);
+    }
+
+    /** Whether it gives a task to a pool of {@code Executors}, and ignores the result. */
+    boolean isDroppedInPlainPool(TreePath call) {
+        return call.getParentPath().getLeaf() instanceof ExpressionStatementTree
+                && scanner.nameOf(call).contains("Executor")
+                && mayLoseContext(call)
+                && new Origins(scanner).isOnPoolOfExecutors(call);
     }
 
     private boolean hasPlainThread(TreePath call) {

@@ -19,6 +19,7 @@ class EscapingWritesTest {
                 abstract Dao<?, Long> rooms();
                 final ExecutorService kept = io.doudou.call.Parallel.executor();
                 final ExecutorService given;
+                final ScheduledExecutorService plain = Executors.newScheduledThreadPool(1);
                 Audit audit;
 
                 Desk(ExecutorService pool) { given = io.doudou.call.Parallel.on(pool); }
@@ -112,6 +113,28 @@ class EscapingWritesTest {
                                 inTransaction("given.execute(audit::note);"),
                                 inTransaction("pool.execute(() -> rooms().get(1L));"),
                                 "pool.execute(audit::note);"))
+                .isEmpty();
+    }
+
+    @Test
+    void aWriteInAPlainPoolIsAnErrorIfNothingWouldSeeItsRefusal() {
+        String[] wrong = {
+            "plain.submit(() -> free());", "plain.schedule(this::free, 1, TimeUnit.SECONDS);"
+        };
+
+        assertThat(compile("0.8.0", wrong))
+                .hasSize(2)
+                .allMatch(it -> it.matches("ERROR .* nothing reads the exception.*"));
+        assertThat(compile("0.7.0", wrong)).hasSize(2).allMatch(it -> it.startsWith("WARNING"));
+        assertThat(
+                        compile(
+                                "0.8.0",
+                                "io.doudou.call.Parallel.on(plain).execute(this::free);",
+                                "plain.execute(() ->"
+                                        + " io.doudou.call.Caller.PROGRAM.run(this::free));",
+                                "plain.scheduleAtFixedRate(this::free, 1, 1, TimeUnit.SECONDS);",
+                                "plain.execute(() -> rooms().get(1L));",
+                                "pool.execute(this::free);"))
                 .isEmpty();
     }
 

@@ -21,6 +21,7 @@ import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
 import io.doudou.data.Groups;
+import io.doudou.data.Page;
 import io.doudou.data.StatementRefused;
 import io.doudou.data.outbox.Outbox;
 import io.doudou.data.schema.Tables;
@@ -42,6 +43,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Work that concerns several tenants keeps their rows apart. */
@@ -85,6 +87,17 @@ abstract class AllTenantsContract {
         assertThat(ACME.call(() -> meters.deleteWhere(meters.containing("acme", shown)))).isZero();
         assertThat(ACME.call(() -> meters.count(meters.containing("M1", shown)))).isOne();
         assertThat(Tenant.ALL.call(() -> meters.count(meters.containing("acme")))).isOne();
+    }
+
+    @Test
+    void aPageByAKeyOfEachTenantIsRefusedOnlyAcrossTenants() {
+        var query = database.jooq().selectFrom(METER).where(METER.CODE.eq("m1"));
+        Supplier<List<Meter>> page =
+                () -> database.page(query, Page.of(1, 20), Meter.class).items();
+
+        assertThat(ACME.call(page::get)).containsExactly(new Meter("m1", "acme", 3));
+        assertThatThrownBy(() -> Tenant.ALL.call(page::get))
+                .hasMessageContaining("unique only within a tenant");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.doudou.http.client;
 
+import io.doudou.broker.Delivery;
 import io.doudou.call.DetachedTasks;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
@@ -13,7 +14,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/** Refuses a random idempotency key to {@link DetachedTasks}. Thread-safe. */
+/**
+ * Refuses a random idempotency key to {@link DetachedTasks}, and warns a receiver of it.
+ * Thread-safe.
+ */
 public final class RandomKeys {
 
     private static final int FRAMES_MAX = 3;
@@ -42,6 +46,11 @@ public final class RandomKeys {
     public void check(String call, StricterRule since) {
         var ofTask = hasAttempts.getAsBoolean() ? ruleOfTask() : null;
         if (ofTask == null) {
+            if (Delivery.current().isPresent()) {
+                warn(
+                        "%s gets a new key in each attempt of an event, so a retry repeats the call: subscribe with once(), or give it a key that follows from the event, with withIdempotencyKey"
+                                .formatted(call));
+            }
             return;
         }
         var rule = ofTask.orLater(since);
@@ -54,7 +63,11 @@ public final class RandomKeys {
             log.log(Level.ERROR, "refused: " + problem, refusal);
             throw refusal;
         }
-        var warning = problem + rule.note() + " (at " + place() + ")";
+        warn(problem + rule.note());
+    }
+
+    private void warn(String problem) {
+        var warning = problem + " (at " + place() + ")";
         if (warned.add(warning)) {
             log.log(Level.WARNING, warning);
         }
