@@ -304,7 +304,8 @@ public enum StricterRule {
             "0.8.0",
             "more callbacks and callers that may be of another request; at run time: a write, a"
                     + " call with @Once or Caller.current() in any thread pool without Parallel; a"
-                    + " part of a transaction in Caller.PROGRAM.run; == of callers");
+                    + " part of a transaction in Caller.PROGRAM.run; == of callers"),
+    SHIPPED_PROFILES("0.8.0", "doudou run in a shell whose GDD_ENV names a deployed environment");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

@@ -60,6 +60,7 @@ final class Run implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        ShippedProfile.check(context, arguments);
         SystemSettings.restore(context);
         if (watch) {
             return watch();

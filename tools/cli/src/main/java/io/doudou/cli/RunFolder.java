@@ -83,6 +83,9 @@ final class RunFolder {
                 RunOptions.of(oneProcess, nodes, settings, context.environment())
                         .debugging(debug, ide);
         var terminal = context.terminal();
+        if (!check) {
+            ShippedProfile.check(context, settings);
+        }
         SystemSettings.restore(context);
         VersionNotice.print(context.folder(), Version.number(), terminal);
         try (var _ = ShutdownHook.ofThisThread();

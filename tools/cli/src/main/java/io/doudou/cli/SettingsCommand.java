@@ -156,7 +156,19 @@ final class SettingsCommand implements Callable<Integer> {
         services.forEach(it -> addSigningKey(it, build));
         var settings = build.machineSettings(services, keys);
         settings.warnings().forEach(context.terminal()::warning);
+        warnOfMissingVariables(settings);
         return oneProcess ? Map.of(name, settings.ofOneProcess()) : settings.ofEach();
+    }
+
+    private void warnOfMissingVariables(MachineSettings settings) {
+        var missing = new TreeSet<>(context.environment().keySet());
+        missing.removeIf(it -> !settings.lacksDeclared(it));
+        if (!missing.isEmpty()) {
+            context.terminal()
+                    .warning(
+                            "the files lack %s, which only the environment has; put the value into the profile"
+                                    .formatted(String.join(", ", missing)));
+        }
     }
 
     /** It goes into the profile, so that tokens stay valid when the system moves to Kubernetes. */

@@ -120,6 +120,38 @@ class OneProcessShippingTest {
     }
 
     @Test
+    void settingsNameAValueThatWouldNotReachTheProgram() throws IOException {
+        var depot = original.copyTo(folder);
+        depot.edit(".env.prod", "STOCK_SUPPLIER=.*", "");
+        depot.edit("stock/.env.prod", "STOCK_CARRIER=.*", "STOCK_CARRIER=\\${CARRIER}-x");
+        var variables = Map.of("GDD_ENV", "prod", "STOCK_SUPPLIER", "secret-of-ci", "OTHER", "1");
+
+        assertThat(depot.run(variables, "svc settings").output())
+                .contains("the files lack STOCK_SUPPLIER, which", "ships with the text ${...}")
+                .doesNotContain("secret-of");
+    }
+
+    @Test
+    void aShellThatHasShippedRunsTheWorkingTreeThereOnlyOnRequest() throws IOException {
+        var depot = original.copyTo(folder);
+        depot.succeeds("staging", "", "svc settings");
+
+        assertThat(depot.fails("prod", "", "run")).contains("add: --env prod");
+        assertThat(depot.fails("staging", "stock", "svc run")).contains("add: --env staging");
+
+        // These get as far as the build, which fails.
+        depot.append(DESK + "Main.java", "no Java");
+        assertThat(depot.fails("prod", "desk", "svc run --env prod"))
+                .contains("Main.java")
+                .doesNotContain("add: --env");
+        assertThat(depot.fails("local", "desk", "svc run"))
+                .contains("Main.java")
+                .doesNotContain("add: --env");
+        depot.edit("pom.xml", "<doudou.defaults>[^<]*", "<doudou.defaults>0.7.0");
+        assertThat(depot.fails("prod", "desk", "svc run")).contains("Main.java", "0.8.0 on");
+    }
+
+    @Test
     void theKeyOfARetiredServiceIsNamedUntilItIsDeleted() throws IOException {
         var depot = original.copyTo(folder);
         depot.succeeds("prod", "", "svc settings");

@@ -43,8 +43,8 @@ final class EscapingWrites extends CallScanner {
 
     private static final String UNSEEN =
             "this task writes in a pool without a context, where the write is refused and nothing"
-                    + " reads the exception: start it with Parallel.on(pool), within a transaction"
-                    + " or a method with @Once in database.afterCommit; for work of the program"
+                    + " reads the exception: give it to Parallel.on(pool); in a transaction or a"
+                    + " method with @Once, do that in database.afterCommit; for work of the program"
                     + " itself, use Caller.PROGRAM.run";
 
     private static final String OF_PROGRAM =

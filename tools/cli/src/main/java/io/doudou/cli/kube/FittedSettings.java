@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -26,11 +27,14 @@ final class FittedSettings {
     private static final Set<String> DISPENSABLE =
             Set.of(PodSettings.DATABASE, "GDD_LOGIN_KEY_SET", "GDD_HTTP_TRUSTED_PROXIES");
 
+    private static final Pattern VARIABLE = Pattern.compile("\\$\\{[A-Z_][A-Z0-9_]*(:?-[^}]*)?}");
+
     private final Environment environment;
     private final Service program;
     private final Optional<DeployedSystem> system;
     private final PodSettings settings;
     private final PodSettings fitted;
+    private final Set<String> declared;
     private final Set<String> nonSecret;
     private final Set<String> live;
     private final Set<String> unused;
@@ -50,6 +54,7 @@ final class FittedSettings {
         this.system = system;
         this.settings = environment.settings();
         try (var options = DeclaredOptions.of(program)) {
+            this.declared = Set.copyOf(options.names());
             this.nonSecret = options.nonSecret();
             this.live = options.live();
             var unknown =
@@ -61,7 +66,7 @@ final class FittedSettings {
                                     MisspeltSettings.among(
                                             unknown.toList(), List.copyOf(options.names()))
                                             .stream(),
-                                    misplaced(options, isOfAnother))
+                                    Stream.concat(misplaced(options, isOfAnother), unexpanded()))
                             .toList();
             var missing = missing(options);
             var secrets = missing.stream().filter(Predicate.not(this::isPlain)).toList();
@@ -74,6 +79,10 @@ final class FittedSettings {
     /** The settings without the {@link #unused} ones, and with the secrets that the code needs. */
     PodSettings fitted() {
         return fitted;
+    }
+
+    Set<String> declared() {
+        return declared;
     }
 
     Set<String> unused() {
@@ -89,7 +98,8 @@ final class FittedSettings {
     }
 
     /**
-     * One sentence for each name that is nearly that of an option, or is that of another program.
+     * One sentence for each name that is nearly that of an option, or is that of another program,
+     * and for each value with a variable.
      */
     List<String> misspelt() {
         return misspelt;
@@ -134,6 +144,15 @@ final class FittedSettings {
                         it ->
                                 "%s is in the profile of %s, but only another service declares it"
                                         .formatted(it, Manifests.serviceName(environment.home())));
+    }
+
+    private Stream<String> unexpanded() {
+        return settings.shipped().keySet().stream()
+                .filter(it -> VARIABLE.matcher(settings.value(it)).find())
+                .map(
+                        it ->
+                                "%s (from %s) ships with the text ${...}, because settings expand no variables"
+                                        .formatted(it, settings.origin(it)));
     }
 
     private List<String> missing(DeclaredOptions options) {

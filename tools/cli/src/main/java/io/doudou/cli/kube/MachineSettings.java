@@ -177,6 +177,14 @@ public final class MachineSettings {
         return program.has(PodSettings.MANAGE_PASS) || program.has(PodSettings.MANAGE_ROLE);
     }
 
+    /** Whether a program declares this setting of its own, and none has a value for it. */
+    public boolean lacksDeclared(String name) {
+        return !name.startsWith("GDD_")
+                && programs.values().stream()
+                        .anyMatch(it -> it.settings().declared().contains(name))
+                && programs.values().stream().noneMatch(it -> it.has(name));
+    }
+
     /** What the user may expect of the files, and they do not have. */
     public List<String> warnings() {
         return warnings.stream().distinct().toList();
