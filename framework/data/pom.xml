@@ -18,6 +18,7 @@
   <properties>
     <data.hibernate.version>7.4.17.Final</data.hibernate.version>
     <data.mybatis.version>3.5.19</data.mybatis.version>
+    <data.caffeine.version>3.2.0</data.caffeine.version>
     <data.jdbi.version>3.55.0</data.jdbi.version>
     <data.spring.version>7.0.8</data.spring.version>
   </properties>
@@ -135,6 +136,12 @@
     <dependency>
       <groupId>jakarta.validation</groupId>
       <artifactId>jakarta.validation-api</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.github.ben-manes.caffeine</groupId>
+      <artifactId>caffeine</artifactId>
+      <version>${data.caffeine.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

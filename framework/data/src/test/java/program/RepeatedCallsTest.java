@@ -9,7 +9,9 @@ import static java.util.concurrent.CompletableFuture.runAsync;
 import static java.util.concurrent.CompletableFuture.supplyAsync;
 
 import io.doudou.app.Application;
+import io.doudou.broker.Listeners;
 import io.doudou.broker.Message;
+import io.doudou.broker.Receiver;
 import io.doudou.broker.SubscriptionOptions;
 import io.doudou.call.CallScope;
 import io.doudou.call.Caller;
@@ -167,8 +169,45 @@ class RepeatedCallsTest {
     }
 
     @Test
-    void aReceiverWithoutOnceIsWarnedOnceForEachPlace() {
+    void aReceiverWithoutOnceNeedsAKey() {
+        var client = clientOfShop("0.8.0");
+        var keyed = payment(client.withIdempotencyKey("order-2027-0001-payment"));
+        shop.subscribe(Listeners.none().on("plain", _ -> payment(client).run()))
+                .subscribe(Listeners.none().on("keyed", _ -> keyed.run()))
+                .start();
+
+        try (var log = new LogLines(Application.class)) {
+            shop.broker().publish("plain", Message.of("placed"));
+            eventually(() -> !log.with("subscribe with once()").isEmpty());
+            assertThat(log.with("subscribe with once()").getFirst()).startsWith("SEVERE");
+            assertThat(payments).hasValue(0);
+        }
+        shop.broker().publish("keyed", Message.of("placed"));
+        eventually(() -> payments.get() == 1);
+    }
+
+    @Test
+    void aReceiverWithOnceMayCallAlsoAfterItsCommit() {
         var payment = payment(clientOfShop("0.8.0"));
+        var database = shop.use(Databases.withDefaults("0.8.0", Databases.create(Dialect.H2)));
+        shop.use(Inbox.of(database));
+        Receiver paying =
+                _ -> {
+                    payment.run();
+                    database.afterCommit(payment);
+                };
+        shop.subscribe(Listeners.none().on("orders", paying).queue("shop").once()).start();
+
+        try (var log = new LogLines(Application.class)) {
+            shop.broker().publish("orders", Message.of("placed"));
+            eventually(() -> payments.get() == 2);
+            assertThat(log.with("subscribe with once()")).isEmpty();
+        }
+    }
+
+    @Test
+    void earlierDefaultsWarnAReceiverWithoutOnceForEachPlace() {
+        var payment = payment(clientOfShop("0.7.0"));
         var calls = List.of(payment, payment, payment);
         shop.subscribe("orders", _ -> calls.forEach(Runnable::run), SubscriptionOptions.defaults())
                 .start();

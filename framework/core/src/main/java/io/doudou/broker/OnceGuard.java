@@ -1,6 +1,7 @@
 package io.doudou.broker;
 
 import io.doudou.call.once.OnceKey;
+import io.doudou.call.once.OnceScope;
 import io.doudou.call.once.OnceStore;
 import io.doudou.fault.Malformed;
 import io.doudou.fault.Unreachable;
@@ -8,6 +9,7 @@ import io.doudou.fault.Unreachable;
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.util.UUID;
+import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** Runs a receiver in the transaction that stores its event's id, and not again. Thread-safe. */
@@ -33,14 +35,13 @@ final class OnceGuard implements Handler.Guard {
     @Override
     public void pass(Delivery delivery, Object event, Receiver work) throws Exception {
         var id = id(event, delivery.message());
-        var outcome =
-                store.run(
-                        new OnceKey(OnceKey.Kind.EVENT, handler.topic(), queue, id, NOTHING),
-                        () -> {
-                            work.receive(delivery);
-                            return NOTHING;
-                        });
-        switch (outcome) {
+        var key = new OnceKey(OnceKey.Kind.EVENT, handler.topic(), queue, id, NOTHING);
+        Callable<byte[]> attempt =
+                () -> {
+                    work.receive(delivery);
+                    return NOTHING;
+                };
+        switch (OnceScope.guarding(() -> store.run(key, attempt))) {
             case OnceStore.Done _ -> {}
             case OnceStore.Repeated _ -> onRepeat.run();
             // The other delivery may yet roll back, so this one must not be acknowledged.

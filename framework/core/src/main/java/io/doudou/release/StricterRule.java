@@ -305,6 +305,16 @@ public enum StricterRule {
             "more callbacks and callers that may be of another request; at run time: a write, a"
                     + " call with @Once or Caller.current() in any thread pool without Parallel; a"
                     + " part of a transaction in Caller.PROGRAM.run; == of callers"),
+    REPEATED_CALLS(
+            "0.8.0",
+            "a call with @Once that a retry would get wrong: with a changing argument, undone"
+                    + " before a throw, or in an idempotent method; at run time: such a call in a"
+                    + " receiver without once()"),
+    MIXED_TENANTS(
+            "0.8.0",
+            "a cache of a tenant's rows whose key lacks the tenant; at run time, in Tenant.ALL: a"
+                    + " seek by a natural key"),
+    IDS_IN_BODIES("0.8.0", "at run time: a body whose id differs from the id in the path"),
     SHIPPED_PROFILES("0.8.0", "doudou run in a shell whose GDD_ENV names a deployed environment");
 
     /** The name of the property in a POM, and of the compiler's option. */

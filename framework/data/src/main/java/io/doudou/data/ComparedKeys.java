@@ -4,6 +4,7 @@ import io.doudou.data.KeyUse.Kind;
 
 import org.jooq.QueryPart;
 import org.jooq.Select;
+import org.jooq.SortField;
 import org.jooq.VisitContext;
 import org.jooq.VisitListener;
 import org.jooq.WindowSpecification;
@@ -15,9 +16,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The columns of tables with tenants that a statement tests for equality, or groups by. */
+/** The columns of tables with tenants that a statement tests for equality, groups or pages by. */
 record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
 
     /** jOOQ shows the parts of a statement only while it renders. */
@@ -31,8 +33,9 @@ record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
     }
 
     /** The first column whose value may stand for the rows of several tenants. */
-    Optional<TenantKey> ambiguous() {
+    Optional<TenantKey> ambiguous(Predicate<Kind> among) {
         return uses.stream()
+                .filter(use -> among.test(use.kind()))
                 .filter(use -> use.keys().stream().anyMatch(TenantKey::isAmbiguous))
                 .filter(use -> !new TenantTies(tables, use, uses).isOfOneTenant())
                 .flatMap(use -> use.keys().stream())
@@ -58,8 +61,28 @@ record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
             case QOM.CountMultiple count when count.$distinct() ->
                     addDistinct(count, visit, count.$fields());
             case QOM.QualifiedJoin<?, ?> join -> addAll(Kind.USING, visit, columnsOfUsing(join));
+            case QOM.Gt<?> after -> addSeek(visit, after.$arg1()::equals);
+            case QOM.Lt<?> before -> addSeek(visit, before.$arg1()::equals);
+            // jOOQ's model has no type for the comparison of rows.
+            case QueryPart rows when rows.getClass().getSimpleName().equals("RowCondition") ->
+                    addSeek(visit, _ -> true);
             default -> {}
         }
+    }
+
+    /** A page that continues after a key skips the other rows with that key. */
+    private void addSeek(VisitContext visit, Predicate<QueryPart> isCompared) {
+        queryAround(visit)
+                .filter(query -> query.$limit() != null)
+                .map(query -> query.$orderBy().stream().map(SortField::$field).toList())
+                .filter(order -> !order.isEmpty() && isCompared.test(order.getLast()))
+                .ifPresent(order -> addAll(Kind.SEEK, visit, order));
+    }
+
+    private static Optional<? extends Select<?>> queryAround(VisitContext visit) {
+        return Stream.of(visit.queryParts())
+                .flatMap(it -> it instanceof Select<?> query ? Stream.of(query) : Stream.empty())
+                .reduce((_, inner) -> inner);
     }
 
     /** They may be given by their names alone. */
@@ -81,11 +104,7 @@ record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
         if (window != null) {
             operands.addAll(window.$partitionBy());
         } else {
-            Stream.of(visit.queryParts())
-                    .flatMap(
-                            it -> it instanceof Select<?> query ? Stream.of(query) : Stream.empty())
-                    .reduce((_, inner) -> inner)
-                    .ifPresent(query -> operands.addAll(query.$groupBy()));
+            queryAround(visit).ifPresent(query -> operands.addAll(query.$groupBy()));
         }
         addAll(Kind.GROUP, visit, operands);
     }

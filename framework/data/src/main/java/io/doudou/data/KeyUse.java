@@ -21,7 +21,10 @@ record KeyUse(Kind kind, List<QueryPart> operands, List<QueryPart> branches) {
         AMONG,
         NOT_AMONG,
         GROUP,
-        USING
+        USING,
+
+        /** The order of a page that begins after the values of a row. */
+        SEEK
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.doudou.data;
 
 import io.doudou.call.Tenant;
+import io.doudou.data.KeyUse.Kind;
 
 import org.jooq.Condition;
 import org.jooq.Field;
@@ -41,15 +42,26 @@ record KeysOfAllTenants(Statements statements) implements VisitListener {
 
     private void check(QueryPart code) {
         if (applies()) {
-            ComparedKeys.in(code, statements.connections().tenants(), statements.dialect())
-                    .ambiguous()
-                    .ifPresent(this::refuse);
+            var keys =
+                    ComparedKeys.in(code, statements.connections().tenants(), statements.dialect());
+            keys.ambiguous(Kind.SEEK::equals).ifPresent(this::refuseSeek);
+            keys.ambiguous(kind -> kind != Kind.SEEK).ifPresent(this::refuse);
         }
     }
 
     private boolean applies() {
         return Tenant.find().filter(Tenant.ALL::equals).isPresent()
                 && !statements.connections().tenants().isUnchecked();
+    }
+
+    private void refuseSeek(TenantKey key) {
+        statements
+                .connections()
+                .tenants()
+                .refuseMixedPage(
+                        "%s.%s is unique only within a tenant, so in Tenant.ALL the next page would skip the rows of others: add the tenant's column to orderBy and seek"
+                                .formatted(
+                                        key.table().unaliased().getName(), key.field().getName()));
     }
 
     private void refuse(TenantKey key) {

@@ -51,6 +51,7 @@ final class TenantTables implements TenantCaches {
     private final Dialect dialect;
     private final boolean isStrict;
     private final boolean refusesMixedWork;
+    private final boolean refusesMixedPages;
     private final boolean hasClaim;
     private final WarnOnce keysOfOthers = new WarnOnce();
 
@@ -70,6 +71,7 @@ final class TenantTables implements TenantCaches {
         this.declared = new DeclaredTenants(dialect);
         this.isStrict = StricterRule.CLOSED_TENANTS.binds(settings);
         this.refusesMixedWork = StricterRule.WORK_FOR_ALL_TENANTS.binds(settings);
+        this.refusesMixedPages = StricterRule.MIXED_TENANTS.binds(settings);
         this.hasClaim = !settings.text("GDD_LOGIN_TENANT_CLAIM").orElse("").isBlank();
     }
 
@@ -448,6 +450,14 @@ final class TenantTables implements TenantCaches {
             throw new StatementRefused(problem, null);
         }
         callSites.warn(problem + " (an error from doudou.defaults 0.7.0 on)");
+    }
+
+    /** Refuses or reports a page that would skip the rows of other tenants. */
+    void refuseMixedPage(String problem) {
+        if (refusesMixedPages) {
+            throw new StatementRefused(problem, null);
+        }
+        callSites.warn(problem + StricterRule.MIXED_TENANTS.note());
     }
 
     private static String tolerated(String problem) {

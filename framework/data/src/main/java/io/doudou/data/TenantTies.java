@@ -40,7 +40,7 @@ final class TenantTies {
         if (use.kind() == Kind.USING) {
             return use.keys().stream().anyMatch(it -> it.decidesTenant(tables));
         }
-        if (use.kind() == Kind.GROUP) {
+        if (use.kind() == Kind.GROUP || use.kind() == Kind.SEEK) {
             return use.keys().stream().anyMatch(it -> it.decidesTenant(tables))
                     || names.stream().map(this::tiedTo).allMatch(this::separatesGroups);
         }
@@ -68,9 +68,10 @@ final class TenantTies {
                     comparison.operands().size() > 1
                             ? isOfRows
                             : use.kind() != Kind.GROUP
+                                    && use.kind() != Kind.SEEK
                                     && use.keys().size() == 1
                                     && (isOfRows || use.kind() == Kind.EQUAL);
-            case NOT_AMONG, GROUP, USING -> false;
+            case NOT_AMONG, GROUP, USING, SEEK -> false;
         };
     }
 

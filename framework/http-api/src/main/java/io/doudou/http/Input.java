@@ -326,6 +326,21 @@ public final class Input {
     }
 
     /**
+     * Checks that an id in the body, if it is set, is that of the path.
+     *
+     * @param name that of the body's member
+     * @param refuses false to log a warning instead
+     * @throws Fault 400 for another id
+     */
+    public <T> void checkPathId(
+            String name, Scalar<T> type, T ofPath, @Nullable T ofBody, boolean refuses) {
+        if (ofBody != null && !ofBody.equals(ofPath)) {
+            PathIds.report(name, type.format(ofBody), refuses, problems);
+            problems.throwIfAny();
+        }
+    }
+
+    /**
      * The values that the caller streams; empty if the request has no body. An invalid value fails
      * the source: {@code values[3].name is required}.
      */

@@ -4,6 +4,7 @@ import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
 import com.sun.source.util.TaskEvent;
 import com.sun.source.util.TaskListener;
+import com.sun.source.util.TreePath;
 import com.sun.source.util.TreePathScanner;
 import com.sun.source.util.Trees;
 
@@ -57,10 +58,15 @@ abstract class BodyScanner extends TreePathScanner<@Nullable Void, @Nullable Voi
 
     /** Reports the breach of a rule of this release. */
     final void report(boolean binds, String since, String problem, Tree place) {
+        report(binds, since, problem, new TreePath(getCurrentPath(), place));
+    }
+
+    /** Reports it in any class of the compilation. */
+    final void report(boolean binds, String since, String problem, TreePath place) {
         trees.printMessage(
                 binds ? Diagnostic.Kind.ERROR : Diagnostic.Kind.WARNING,
                 binds ? problem : problem + " (an error from doudou.defaults " + since + " on)",
-                place,
-                getCurrentPath().getCompilationUnit());
+                place.getLeaf(),
+                place.getCompilationUnit());
     }
 }

@@ -1,7 +1,6 @@
 package io.doudou.generator;
 
 import com.sun.source.tree.ClassTree;
-import com.sun.source.tree.ExpressionTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MethodInvocationTree;
@@ -36,24 +35,21 @@ abstract class CallScanner extends BodyScanner {
 
     /** The lambdas and method references among the arguments of a call. */
     static List<TreePath> tasksOf(TreePath start) {
-        List<? extends ExpressionTree> arguments =
-                switch (start.getLeaf()) {
-                    case MethodInvocationTree call -> call.getArguments();
-                    case NewClassTree creation -> creation.getArguments();
-                    default -> List.of();
-                };
-        return arguments.stream()
+        return Paths.argumentsOf(start).stream()
                 .filter(
                         it ->
-                                it instanceof LambdaExpressionTree
-                                        || it instanceof MemberReferenceTree)
-                .map(it -> new TreePath(start, it))
+                                it.getLeaf() instanceof LambdaExpressionTree
+                                        || it.getLeaf() instanceof MemberReferenceTree)
                 .toList();
     }
 
     static boolean has(Element element, String annotation) {
         return element.getAnnotationMirrors().stream()
                 .anyMatch(it -> it.getAnnotationType().toString().equals(annotation));
+    }
+
+    static Element classOf(ExecutableElement method) {
+        return Objects.requireNonNull(method.getEnclosingElement());
     }
 
     /** The calls in some code, and in the methods of this class that it reaches. */

@@ -280,6 +280,8 @@ public final class DoudouProcessor extends AbstractProcessor {
             new ForeignStages(processingEnv, defaults).watch();
             new CarriedCallers(processingEnv, defaults).watch();
             new ComparedCallers(processingEnv, defaults).watch();
+            new RepeatedCalls(processingEnv, defaults).watch();
+            new TenantCaches(processingEnv, defaults).watch();
             new UnorderedReceivers(processingEnv, StricterRule.CONSISTENT_EVENTS.binds(defaults))
                     .watch();
         } catch (IllegalArgumentException | LinkageError otherCompiler) {

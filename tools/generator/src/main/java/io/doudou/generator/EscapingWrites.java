@@ -62,7 +62,7 @@ final class EscapingWrites extends CallScanner {
     private final Origins origins = new Origins(this);
     private final TaskStarts starts = new TaskStarts(this);
     private final ContextTypes types = new ContextTypes(environment.getElementUtils(), false);
-    private final RepeatedMethods repeated = new RepeatedMethods(environment);
+    private final Declarations declarations = new Declarations(environment);
     private final ReleaseNumber defaults;
     private final boolean isError;
     private final boolean refusesPlainPools;
@@ -99,7 +99,7 @@ final class EscapingWrites extends CallScanner {
         if (method.getBody() != null
                 && trees.getElement(getCurrentPath()) instanceof ExecutableElement element
                 && element.getModifiers().contains(Modifier.PUBLIC)
-                && repeated.includes(element)) {
+                && declarations.isRepeated(element)) {
             checkOwnWork(callsIn(getCurrentPath()));
         }
         return null;

@@ -1,11 +1,13 @@
 package io.doudou.generator;
 
+import static io.doudou.generator.Paths.argumentsOf;
+import static io.doudou.generator.Paths.receiverOf;
+
 import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
-import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.Tree;
@@ -239,18 +241,6 @@ final class Origins {
             }
         }
         return Optional.empty();
-    }
-
-    private static Optional<TreePath> receiverOf(TreePath call) {
-        return ((MethodInvocationTree) call.getLeaf()).getMethodSelect()
-                        instanceof MemberSelectTree select
-                ? Optional.of(new TreePath(new TreePath(call, select), select.getExpression()))
-                : Optional.empty();
-    }
-
-    private static List<TreePath> argumentsOf(TreePath call) {
-        return ((MethodInvocationTree) call.getLeaf())
-                .getArguments().stream().map(it -> new TreePath(call, it)).toList();
     }
 
     /** The values that a method or a lambda returns, without those of the lambdas in it. */

@@ -30,6 +30,7 @@ import java.util.regex.Pattern;
 public final class OnceScope {
 
     private static final Work.Key<OnceScope> CURRENT = new Work.Key<>();
+    private static final Work.Key<Boolean> IS_GUARDED = new Work.Key<>();
     private static final Pattern DERIVED =
             Pattern.compile(
                     "\\p{XDigit}{8}-\\p{XDigit}{4}-8\\p{XDigit}{3}-\\p{XDigit}{4}-\\p{XDigit}{12}");
@@ -90,6 +91,16 @@ public final class OnceScope {
     public <T> T call(Callable<T> work) throws Exception {
         HAS_RUN.set(true);
         return CURRENT.call(this, work::call);
+    }
+
+    /** Runs the attempts of an event that takes effect once, and what follows their commit. */
+    public static <T> T guarding(Callable<T> attempts) throws Exception {
+        return IS_GUARDED.call(true, attempts::call);
+    }
+
+    /** Whether the current work is of such an event. */
+    public static boolean isGuarded() {
+        return IS_GUARDED.get() != null;
     }
 
     /** Runs work that is rolled back with the attempt, and so needs no derived keys. */

@@ -2,6 +2,7 @@ package io.doudou.http.client;
 
 import io.doudou.broker.Delivery;
 import io.doudou.call.DetachedTasks;
+import io.doudou.call.once.OnceScope;
 import io.doudou.option.Settings;
 import io.doudou.release.StricterRule;
 
@@ -14,13 +15,21 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
-/**
- * Refuses a random idempotency key to {@link DetachedTasks}, and warns a receiver of it.
- * Thread-safe.
- */
+/** Refuses a random idempotency key to {@link DetachedTasks} and to receivers. Thread-safe. */
 public final class RandomKeys {
 
     private static final int FRAMES_MAX = 3;
+
+    private static final String IN_TASK =
+            " is called in a task without a context, so each attempt of the code that started it"
+                + " would repeat the call: start the task with Parallel.executor() or"
+                + " Parallel.on(pool), and use Caller.PROGRAM.run in it if it needs the program's"
+                + " rights; in a consumer, give each call a key of its own with withIdempotencyKey";
+
+    private static final String IN_RECEIVER =
+            " gets a new key in each attempt of an event, so a retry repeats the call: subscribe"
+                    + " with once(), or give it a key that follows from the event, with"
+                    + " withIdempotencyKey";
 
     private final Settings settings;
     private final BooleanSupplier hasAttempts;
@@ -40,23 +49,19 @@ public final class RandomKeys {
      * Checks a call of a method with {@code @Once} that would get a random key.
      *
      * @param since no earlier rule forbids it
-     * @throws IllegalStateException if its task may work for an attempt that is repeated
+     * @throws IllegalStateException if it may be a part of an attempt that is repeated
      */
     @SuppressWarnings("exports") // Only Doudou's modules read this package.
     public void check(String call, StricterRule since) {
         var ofTask = hasAttempts.getAsBoolean() ? ruleOfTask() : null;
-        if (ofTask == null) {
-            if (Delivery.current().isPresent()) {
-                warn(
-                        "%s gets a new key in each attempt of an event, so a retry repeats the call: subscribe with once(), or give it a key that follows from the event, with withIdempotencyKey"
-                                .formatted(call));
-            }
-            return;
+        if (ofTask != null) {
+            refuse(call + IN_TASK, ofTask.orLater(since));
+        } else if (Delivery.current().isPresent() && !OnceScope.isGuarded()) {
+            refuse(call + IN_RECEIVER, StricterRule.REPEATED_CALLS);
         }
-        var rule = ofTask.orLater(since);
-        var problem =
-                "%s is called in a task without a context, so each attempt of the code that started it would repeat the call: start the task with Parallel.executor() or Parallel.on(pool), and use Caller.PROGRAM.run in it if it needs the program's rights; in a consumer, give each call a key of its own with withIdempotencyKey"
-                        .formatted(call);
+    }
+
+    private void refuse(String problem, StricterRule rule) {
         if (rule.binds(settings)) {
             // The exception may go into a future that the program never reads.
             var refusal = new IllegalStateException(problem);

@@ -4,10 +4,8 @@ import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonFields;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
-
-import org.jspecify.annotations.NullUnmarked;
-
 import javax.annotation.processing.Generated;
+import org.jspecify.annotations.NullUnmarked;
 
 /** How the types of {@link PriceEvents} are read and written as JSON. */
 @Generated("io.doudou.generator")

@@ -3,10 +3,8 @@ package io.doudou.testkit.prices;
 import io.doudou.codec.Cardinality;
 import io.doudou.codec.FieldKind;
 import io.doudou.codec.ServiceShapes;
-
-import org.jspecify.annotations.NullUnmarked;
-
 import javax.annotation.processing.Generated;
+import org.jspecify.annotations.NullUnmarked;
 
 /** The message descriptors of {@link PriceEvents}, for encodings other than JSON. */
 @Generated("io.doudou.generator")

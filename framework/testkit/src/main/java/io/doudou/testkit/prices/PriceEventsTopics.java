@@ -5,12 +5,9 @@ import io.doudou.broker.EventTypes;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Publisher;
 import io.doudou.codec.ServiceShapes;
-
-import org.jspecify.annotations.NullUnmarked;
-
 import java.util.function.Supplier;
-
 import javax.annotation.processing.Generated;
+import org.jspecify.annotations.NullUnmarked;
 
 /** Publishes and receives the events of {@link PriceEvents}. */
 @Generated("io.doudou.generator")

@@ -31,10 +31,10 @@ public final class SharedTables {
                         .filter(it -> Annotations.has(it, TableReader.PERSISTENCE + "Table"))
                         .toList();
         var messages = new LinkedHashMap<TypeElement, String>();
-        var other = records.stream().filter(it -> hasTenant(it, EMBEDDED_DEPTH_MAX)).findFirst();
+        var other = records.stream().filter(it -> hasTenant(it)).findFirst();
         for (var record : records) {
             if (other.isPresent()
-                    && !hasTenant(record, EMBEDDED_DEPTH_MAX)
+                    && !hasTenant(record)
                     && !Annotations.has(record, SHARED)
                     && !isInSharedPackage(record, records)) {
                 messages.put(
@@ -47,11 +47,7 @@ public final class SharedTables {
     private static boolean isInSharedPackage(TypeElement record, List<TypeElement> all) {
         var home = packageOf(record);
         return Annotations.has(home, SHARED)
-                && all.stream()
-                        .noneMatch(
-                                it ->
-                                        packageOf(it).equals(home)
-                                                && hasTenant(it, EMBEDDED_DEPTH_MAX));
+                && all.stream().noneMatch(it -> packageOf(it).equals(home) && hasTenant(it));
     }
 
     /**
@@ -67,6 +63,11 @@ public final class SharedTables {
     static String undeclared(CharSequence table, CharSequence withTenants) {
         return "%s has tenants, but all of them would see the rows of %s: add a component with @TenantId, or write @Shared on the record"
                 .formatted(withTenants, table);
+    }
+
+    /** Whether the rows of this record belong to tenants. */
+    public static boolean hasTenant(Element record) {
+        return hasTenant(record, EMBEDDED_DEPTH_MAX);
     }
 
     private static boolean hasTenant(Element record, int depth) {

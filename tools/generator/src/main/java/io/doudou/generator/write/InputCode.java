@@ -67,6 +67,9 @@ final class InputCode {
                 .forEach(parameter -> code.add(read(parameter, parameter.name(), false)));
         code.add(unknownParameterChecks(method)).addStatement("input.throwIfInvalid()");
         code.add(MergePatchCode.of(service, method));
+        if (!isFromProto) {
+            code.add(new PathIdCode(service, flat, this::local).of(method));
+        }
         method.parameters().forEach(parameter -> code.add(construct(parameter)));
         var invariants = CodeBlock.builder();
         method.parameters().forEach(parameter -> invariants.add(invariantChecks(parameter)));

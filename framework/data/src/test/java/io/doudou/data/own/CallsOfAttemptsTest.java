@@ -1,0 +1,216 @@
+package io.doudou.data.own;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** The compiler names a call with {@code @Once} that a second attempt would get wrong. */
+class CallsOfAttemptsTest {
+
+    private static final String BANK =
+            """
+            @Service public interface Bank {
+                record Charge(String order, long cents) {}
+                record Receipt(long id, boolean approved) {}
+                @Once @Post("/charges") Receipt charge(Charge charge);
+                @Once @Post("/keyed") Receipt keyed(@Header("Idempotency-Key") String key, Charge charge);
+                @Delete("/charges/{id}") void refund(long id);
+                long getBalance();
+            }
+            """;
+
+    private static final String SHOP =
+            """
+            @Service public interface Shop {
+                record Order(long id, long cents) {}
+                @Once @Post("/orders") void place(long cents);
+                @Put("/orders/{cents}") void pay(long cents);
+                @Post("/plain") void plain(long cents);
+                @Once @Put("/keyed/{cents}") void payOnce(long cents);
+            }
+            """;
+
+    private static final String ROW =
+            """
+            @Table public record OrderRow(@Id @GeneratedValue long id, long cents) {
+                Shop.Order toOrder() { return new Shop.Order(id, cents); }
+            }
+            """;
+
+    private static final String EVENTS =
+            "public interface Events { @Topic(\"placed\") void placed(Shop.Order order); }";
+
+    private static final String TILL =
+            """
+            import io.doudou.data.inbox.Inbox;
+            import io.doudou.fault.*;
+            import shop.Bank.Charge;
+
+            abstract class Till implements Shop {
+                Bank bank; BankClient client; OrderRowDao orders; Clock clock; Events events; Cashier cashier;
+                io.doudou.http.ServiceClient raw; io.doudou.data.Database database;
+                record Basket(UUID id, long cents) { static Basket of(UUID id, long cents) { return new Basket(id, cents); } }
+                abstract boolean reserve();
+                abstract long priceAt(Instant time);
+                private String newId() { return "o-" + UUID.randomUUID(); }
+                private void giveBack(long id) { bank.refund(id); }
+                public void %s(long cents) {
+            %s
+                }
+            }
+            """;
+
+    private static final String CASHIER =
+            """
+            class Cashier {
+                Bank bank;
+                void take() { bank.charge(new Bank.Charge(UUID.randomUUID().toString(), 1)); }
+                void listen() { EventsTopics.onPlaced(this::onPlaced); }
+                void onPlaced(Shop.Order order) { %s }
+            }
+            """;
+
+    private static final String INSERT = "var row = orders.insert(new OrderRow(0, cents)); ";
+    private static final String CHARGE = "var paid = bank.charge(new Charge(\"o\", cents)); ";
+
+    @Test
+    void aChangingArgumentIsAnError() {
+        var wrong =
+                List.of(
+                        charge("UUID.randomUUID().toString()", "cents"),
+                        charge("newId()", "cents").replace("bank.", "client."),
+                        charge("\"o\"", "clock.millis()"),
+                        charge("\"%s\".formatted(Instant.now())", "cents"),
+                        INSERT + charge("\"o\" + row.id()", "cents"),
+                        INSERT + "var o = row.toOrder(); " + charge("String.valueOf(o.id())", "1"),
+                        "var b = Basket.of(UUID.randomUUID(), 1); " + charge("\"\" + b.id()", "1"),
+                        "var id = database.transaction(() -> orders.insert(new OrderRow(0,"
+                                + " 1)).id()); "
+                                + charge("\"o\"", "id"),
+                        "for (var row : orders.insertAll(List.of())) " + charge("\"\"", "row.id()"),
+                        "cashier.take();");
+
+        assertThat(compile("0.8.0", "place", wrong))
+                .hasSize(wrong.size())
+                .allMatch(it -> it.matches("ERROR .* of line \\d+, which differs in each .*"))
+                .anyMatch(it -> it.contains("Cashier.java") && it.contains("UUID.randomUUID()"));
+        assertThat(compile("0.7.0", "place", wrong))
+                .hasSize(wrong.size())
+                .allMatch(it -> it.matches("WARNING .*0.8.0 on."));
+        assertThat(compile("0.8.0", "plain", wrong)).isEmpty();
+    }
+
+    @Test
+    void anArgumentThatStaysTheSameIsRight() {
+        var right =
+                List.of(
+                        charge("Inbox.currentId().toString()", "cents"),
+                        INSERT + charge("\"o\"", "row.cents()"),
+                        INSERT + charge("\"o\"", "row.toOrder().cents()"),
+                        "var b = Basket.of(UUID.randomUUID(), 1); " + charge("\"\"", "b.cents()"),
+                        charge("\"o\"", "priceAt(Instant.now())"),
+                        charge("\"o\"", "Instant.now().isAfter(Instant.EPOCH) ? 1 : 2"),
+                        "var all = orders.insertAll(List.of()); "
+                                + charge(
+                                        "\"\" + all.size()",
+                                        "all.stream().mapToLong(OrderRow::cents).findFirst().orElse(0)"),
+                        "bank.keyed(\"k\", new Charge(newId(), 1));",
+                        "BankClient.of(raw.withIdempotencyKey(newId())).charge(new"
+                                + " Charge(newId(), 1));",
+                        "database.afterCommit(() -> cashier.take());");
+
+        assertThat(compile("0.8.0", "place", right)).isEmpty();
+    }
+
+    @Test
+    void aReceiverIsCheckedToo() {
+        var files = files("plain", List.of());
+        files.put(
+                "shop.Cashier",
+                CASHIER.formatted("bank.charge(new Bank.Charge(\"o\", System.nanoTime()));"));
+
+        assertThat(Sources.compile(false, files, "-Adoudou.defaults=0.8.0").problems())
+                .singleElement()
+                .asString()
+                .contains("System.nanoTime()");
+    }
+
+    @Test
+    void aCallThatIsUndoneBeforeAThrowIsAnError() {
+        var refund = "{ bank.refund(paid.id()); throw new IllegalStateException(); }";
+        var wrong =
+                List.of(
+                        CHARGE + "try { reserve(); } catch (Fault f) " + refund,
+                        CHARGE + "if (!reserve()) " + refund,
+                        "try { "
+                                + CHARGE
+                                + "reserve(); } catch (Fault f) { giveBack(1); throw f; }",
+                        "try { " + CHARGE + "} catch (Unknown f) { client.refund(1); throw f; }");
+
+        assertThat(compile("0.8.0", "place", wrong))
+                .hasSize(wrong.size())
+                .allMatch(it -> it.matches("ERROR .* may undo an earlier call.*"));
+        assertThat(compile("0.8.0", "plain", wrong)).isEmpty();
+    }
+
+    @Test
+    void otherCallsBeforeAThrowAreRight() {
+        var refund = "{ bank.refund(1); throw new IllegalStateException(); }";
+        var right =
+                List.of(
+                        "if (!reserve()) " + refund,
+                        "try { " + CHARGE + "} catch (Fault declined) " + refund,
+                        CHARGE + "if (!paid.approved()) " + refund,
+                        CHARGE + "if (!reserve()) { bank.refund(1); return; }",
+                        CHARGE + "if (!reserve()) { bank.getBalance(); throw new Error(); }",
+                        "var own = BankClient.of(raw.withIdempotencyKey(newId()));"
+                                + " own.charge(null); if (!reserve()) "
+                                + refund);
+
+        for (var each : right) {
+            assertThat(compile("0.8.0", "place", List.of(each))).as(each).isEmpty();
+        }
+    }
+
+    @Test
+    void anIdempotentMethodNeedsOnceOrAKey() {
+        assertThat(compile("0.8.0", "pay", List.of(CHARGE, "cashier.take();")))
+                .hasSize(2)
+                .allMatch(it -> it.matches("ERROR .* give that method @Once.*"));
+        assertThat(compile("0.8.0", "payOnce", List.of(CHARGE))).isEmpty();
+        assertThat(
+                        compile(
+                                "0.8.0",
+                                "pay",
+                                List.of(
+                                        "bank.keyed(\"k\", null); bank.refund(1);",
+                                        "BankClient.of(raw.withIdempotencyKey(\"k\")).charge(null);",
+                                        "events.placed(null);")))
+                .isEmpty();
+    }
+
+    private static String charge(String order, String cents) {
+        return "bank.charge(new Charge(" + order + ", " + cents + "));";
+    }
+
+    private static List<String> compile(String defaults, String method, List<String> blocks) {
+        return Sources.compile(false, files(method, blocks), "-Adoudou.defaults=" + defaults)
+                .problems();
+    }
+
+    /** The class that is called comes first, so its code is gone when javac shows its caller. */
+    private static Map<String, String> files(String method, List<String> blocks) {
+        var body = blocks.stream().map(it -> "{ " + it + " }").collect(Collectors.joining("\n"));
+        var files = new LinkedHashMap<String, String>();
+        files.put("shop.Cashier", CASHIER.formatted(""));
+        files.put("shop.Till", TILL.formatted(method, body));
+        files.putAll(Map.of("shop.Bank", BANK, "shop.Shop", SHOP, "shop.OrderRow", ROW));
+        files.put("shop.Events", EVENTS);
+        return files;
+    }
+}
