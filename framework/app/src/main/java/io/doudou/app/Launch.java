@@ -107,16 +107,33 @@ record Launch(Settings settings, @Nullable Logging logging) {
     private static List<String> check(Settings settings, Plugins plugins) {
         var used = plugins.optionsFor(settings);
         if (settings.mistakes(used).isEmpty() && settings.warnings(used).isEmpty()) {
-            return List.of();
+            return prefixWarnings(settings);
         }
         var options = plugins.options();
+        var warnings = new ArrayList<>(settings.warnings(options));
+        warnings.addAll(prefixWarnings(settings));
         var errors = new ArrayList<>(settings.mistakes(options));
         if (!errors.isEmpty()) {
             // An unknown option name often explains another mistake.
-            errors.addAll(settings.warnings(options));
+            errors.addAll(warnings);
             throw exitWithErrors(errors);
         }
-        return settings.warnings(options);
+        return warnings;
+    }
+
+    /** Names such as {@code ORDERS__GDD_DB_URL}, which only {@link OneProcess} reads. */
+    private static List<String> prefixWarnings(Settings settings) {
+        var warnings = new ArrayList<String>();
+        for (var name : ProgramSettings.startingWith(settings, "").keySet()) {
+            if (name.contains("__GDD_") && Host.hosted() == null) {
+                warnings.add(
+                        name
+                                + " is not a setting here, because only a system that is packed as"
+                                + " one process reads the prefix of a service; give it to that"
+                                + " service without the prefix");
+            }
+        }
+        return warnings;
     }
 
     private static List<String> checkRequired(Settings settings, Plugins plugins) {

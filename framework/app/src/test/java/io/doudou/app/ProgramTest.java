@@ -175,6 +175,18 @@ class ProgramTest {
     }
 
     @Test
+    void aVariableWithThePrefixOfAServiceIsNamedInAProcessOfItsOwn() throws Exception {
+        var variables = Map.of("ORDERS__GDD_DB_ULR", "secret", "npm_config__cache", "1");
+
+        var process = start(variables, "--port", "99999");
+
+        assertThat(process.errorReader().readAllLines())
+                .hasSize(2)
+                .anyMatch(line -> line.startsWith("ORDERS__GDD_DB_ULR is not a setting here"))
+                .noneMatch(line -> line.contains("secret"));
+    }
+
+    @Test
     void helpFitsOnAScreenAndSaysWhereTheRestIs() throws Exception {
         var lines = start(Map.of(), "--help").inputReader(UTF_8).readAllLines();
         assertThat(lines)

@@ -5,6 +5,7 @@ import io.doudou.cli.kube.DeployedSystem;
 import io.doudou.cli.kube.Environment;
 import io.doudou.cli.kube.MachineSettings;
 import io.doudou.cli.kube.Manifests;
+import io.doudou.cli.kube.PrefixedSettings;
 import io.doudou.cli.kube.Rendering;
 import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.project.Service;
@@ -45,6 +46,11 @@ final class SystemBuild {
             var root = context.in(system.get().root());
             ProjectContracts.build(root.services(), root).forEach(this::add);
             system.get().check(context.terminal());
+        }
+        if (system.isPresent()) {
+            new PrefixedSettings(List.copyOf(built.keySet()), this::declaredIn)
+                    .warnings(context.environment())
+                    .forEach(context.terminal()::warning);
         }
     }
 
@@ -148,9 +154,11 @@ final class SystemBuild {
     }
 
     private boolean isDeclared(String name) {
-        return built.entrySet().stream()
-                .map(it -> declared.computeIfAbsent(it.getKey(), _ -> optionsOf(it.getValue())))
-                .anyMatch(names -> names.contains(name));
+        return built.keySet().stream().anyMatch(home -> declaredIn(home).contains(name));
+    }
+
+    private Set<String> declaredIn(Path home) {
+        return declared.computeIfAbsent(home, _ -> optionsOf(service(home).orElseThrow()));
     }
 
     private static Set<String> optionsOf(Service service) {

@@ -238,6 +238,30 @@ class OneProcessShippingTest {
     }
 
     @Test
+    void aMisspeltSettingWithThePrefixOfAServiceIsNamed() throws IOException {
+        var depot = original.copyTo(folder);
+        depot.append(".env.prod", "STOCK__STOCK_CARRIER=post\nSTOCK__GDD_RATE_CALLER=5/s");
+        var variables =
+                Map.of("GDD_ENV", "prod", "STOCK__STOCK_SUPPLIER_FILE", "a", "OTHER__HABIT", "b");
+        assertThat(depot.run(variables, "svc settings --one-process").output())
+                .contains("depot.env")
+                .doesNotContain("__");
+
+        depot.append(".env.prod", "STOCK__GDD_RATE_CALER=5/s\nSTOK__GDD_RATE_CALLER=5/s");
+        depot.append("stock/.env.prod", "STOCK__STOCK_FAST=false");
+        var slips = Map.of("GDD_ENV", "prod", "STOCK__STOCK_SUPLIER", "secret-of-ci");
+
+        assertThat(depot.run(slips, "svc settings --one-process").output())
+                .containsOnlyOnce(
+                        "STOCK__GDD_RATE_CALER is not a setting; did you mean"
+                                + " STOCK__GDD_RATE_CALLER?")
+                .containsOnlyOnce("STOK__GDD_RATE_CALLER names no service")
+                .contains("STOCK__STOCK_SUPLIER is not a setting")
+                .contains("STOCK__STOCK_FAST (from stock/.env.prod) has no effect")
+                .doesNotContain("secret-of");
+    }
+
+    @Test
     void packingJudgesTheSettingsThatTheCommandHasWritten() throws IOException {
         var depot = original.copyTo(folder);
         depot.append("stock/.env.prod", "GDD_MODE=micro\nGDD_MEM_BIND=0.0.0.0");

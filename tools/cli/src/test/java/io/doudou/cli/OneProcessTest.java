@@ -162,6 +162,13 @@ class OneProcessTest {
     }
 
     @Test
+    void onlyAMisspeltSettingOfOneServiceIsNamed() throws IOException {
+        assertThat(failure(Map.of("STOCK__GDD_RATE_CALLER", "often", "STOCK__GDD_DB_ULR", "x")))
+                .contains("GDD_DB_ULR is not a setting; did you mean GDD_DB_URL?")
+                .doesNotContain("is not a setting here");
+    }
+
+    @Test
     void settingsThatWouldReachOtherServicesThanTheyMeanAreRefused() throws IOException {
         assertThat(
                         failure(
