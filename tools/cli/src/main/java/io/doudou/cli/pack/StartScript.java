@@ -185,9 +185,12 @@ public final class StartScript {
         StateDirectory=%1$s
         WorkingDirectory=/var/lib/%1$s
         Restart=on-failure
-        # 143: ended by SIGTERM. Keep the timeout above GDD_GRACE_TIMEOUT.
+        # 143: ended by SIGTERM.
         SuccessExitStatus=143
-        TimeoutStopSec=30
+        # The program ends itself at most 5 s after GDD_STOP_DELAY and GDD_GRACE_TIMEOUT.
+        TimeoutStopSec=infinity
+        # Its child processes are killed after it has ended.
+        KillMode=mixed
         NoNewPrivileges=yes
         ProtectSystem=strict
         ProtectHome=yes

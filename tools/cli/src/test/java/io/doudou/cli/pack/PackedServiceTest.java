@@ -185,6 +185,13 @@ class PackedServiceTest {
     }
 
     @Test
+    void systemdKillsNothingBeforeTheProgramHasEnded() {
+        assertThat(new StartScript(service).writeUnit())
+                .content()
+                .contains("\nTimeoutStopSec=infinity\n", "\nKillMode=mixed\n");
+    }
+
+    @Test
     @Tag("system")
     void theDebianPackageHasTheServiceAndItsUnit() throws Exception {
         RequiredTool.debian("dpkg-deb").require();
