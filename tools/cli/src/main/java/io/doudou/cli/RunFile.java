@@ -113,6 +113,7 @@ final class RunFile implements Callable<Integer> {
             check(JavaFile.read(context.resolve(file.getPath())));
             return 0;
         }
+        ShippedProfile.checkFile(context, arguments, context.resolve(file.getPath()));
         return run();
     }
 

@@ -3,6 +3,7 @@ package io.doudou.cli;
 import io.doudou.cli.kube.Environment;
 import io.doudou.cli.kube.MachineSettings;
 import io.doudou.cli.project.Failure;
+import io.doudou.cli.project.JavaFile;
 import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.upgrade.BuildDefaults;
 import io.doudou.release.StricterRule;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Keeps a shell that has deployed from running the working tree in that environment, where it would
@@ -18,10 +20,25 @@ import java.util.List;
  */
 final class ShippedProfile {
 
+    private static final StricterRule RULE = StricterRule.SHIPPED_PROFILES;
+
     private ShippedProfile() {}
 
     /** Refuses such a profile unless the program's arguments choose one. */
     static void check(CommandContext context, List<String> arguments) {
+        check(context, arguments, () -> BuildDefaults.binds(RULE, context.folder()));
+    }
+
+    /** The same for a service in one file, which names its own defaults. */
+    static void checkFile(CommandContext context, List<String> arguments, Path file) {
+        check(
+                context,
+                arguments,
+                () -> JavaFile.read(file).defaults().filter(RULE::binds).isPresent());
+    }
+
+    private static void check(
+            CommandContext context, List<String> arguments, BooleanSupplier isBound) {
         var profile = Environment.of(context.folder(), context.environment()).profile();
         if (profile.isEmpty()
                 || arguments.stream().anyMatch(it -> it.matches("--env(=.*)?"))
@@ -31,10 +48,10 @@ final class ShippedProfile {
         var problem =
                 "GDD_ENV=%1$s would run your working tree and its migrations with the database and secrets of %1$s; unset GDD_ENV, or if that is meant, add: --env %1$s"
                         .formatted(profile);
-        if (BuildDefaults.binds(StricterRule.SHIPPED_PROFILES, context.folder())) {
+        if (isBound.getAsBoolean()) {
             throw Failure.usageError(problem);
         }
-        context.terminal().warning(problem + StricterRule.SHIPPED_PROFILES.note());
+        context.terminal().warning(problem + RULE.note());
     }
 
     /** Packing one service leaves no file, so the usual names count too. */
