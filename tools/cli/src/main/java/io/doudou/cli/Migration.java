@@ -4,6 +4,7 @@ import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Project;
 import io.doudou.cli.project.SystemFolder;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.table.CommittedMigrations;
 import io.doudou.cli.table.MigrationFolder;
 import io.doudou.data.schema.Planner;
 
@@ -108,8 +109,7 @@ final class Migration implements Callable<Integer> {
             return;
         }
         warnOfJavaMigrations(project);
-        var migrations =
-                new MigrationFolder(project.mainModule().resources(), context.environment());
+        var migrations = migrationsOf(project);
         var proposal = migrations.propose(tables, terms);
         for (var file : migrations.write(words, proposal)) {
             terminal.line(terminal.green("  wrote ") + project.relativePath(file));
@@ -128,6 +128,22 @@ final class Migration implements Callable<Integer> {
                 proposal.steps().isEmpty()
                         ? "nothing was written"
                         : "the migration omits some tables");
+    }
+
+    /** Only warns of a removed file, because nothing here knows whether it was deployed. */
+    private MigrationFolder migrationsOf(Project project) throws IOException {
+        var resources = project.mainModule().resources();
+        var commits = CommittedMigrations.of(project.root(), resources, context.shell());
+        var migrations = new MigrationFolder(resources, context.environment(), commits.keySet());
+        for (var file : migrations.removed()) {
+            terminal.warning(
+                    "%s was committed and is gone, so its version is skipped. A database that has run it refuses later migrations without it. If it was deployed, delete any file that this command writes, and run it again after: git restore --source %s %s"
+                            .formatted(
+                                    file.getFileName(),
+                                    commits.get(file),
+                                    Project.relativePath(context.folder(), file)));
+        }
+        return migrations;
     }
 
     private void warnOfJavaMigrations(Project project) {

@@ -23,6 +23,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -31,8 +32,10 @@ import java.util.stream.Stream;
  *
  * @param resources the folder that contains {@code db/migration}
  * @param environment has the values of placeholders, as for Flyway
+ * @param committed the files of {@link CommittedMigrations}, whose versions are taken
  */
-public record MigrationFolder(Path resources, Map<String, String> environment) {
+public record MigrationFolder(
+        Path resources, Map<String, String> environment, Set<Path> committed) {
 
     /** Creates the tables that are older than the first migration; Flyway does not read it. */
     static final String BASELINE = "db/baseline.sql";
@@ -43,6 +46,10 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
     private static final Pattern REPEATABLE = Pattern.compile("R__.*\\.(?i:sql)");
     private static final Pattern MEANT_AS_MIGRATION =
             Pattern.compile("(?i)(v[_.-]*\\d|r\\d*_|\\d).*\\.sql");
+
+    public MigrationFolder(Path resources, Map<String, String> environment) {
+        this(resources, environment, Set.of());
+    }
 
     /** Replays the migrations in a scratch database, and compares that with the records. */
     public Proposal propose(ProjectTables tables, Planner.Terms terms) throws IOException {
@@ -264,10 +271,26 @@ public record MigrationFolder(Path resources, Map<String, String> environment) {
 
     /** Versions may have any length: many projects use timestamps. */
     private BigInteger nextVersion() throws IOException {
+        return removed().stream()
+                .map(file -> version(file)[0])
+                .reduce(lastVersion(), BigInteger::max)
+                .add(BigInteger.ONE);
+    }
+
+    /** The committed migrations that are gone, and whose versions would come next. */
+    public List<Path> removed() throws IOException {
+        var last = lastVersion();
+        return committed.stream()
+                .filter(file -> VERSIONED.matcher(name(file)).matches())
+                .filter(file -> version(file)[0].compareTo(last) > 0)
+                .sorted()
+                .toList();
+    }
+
+    private BigInteger lastVersion() throws IOException {
         return files(VERSIONED).stream()
                 .map(file -> version(file)[0])
-                .reduce(baselineVersion(), BigInteger::max)
-                .add(BigInteger.ONE);
+                .reduce(baselineVersion(), BigInteger::max);
     }
 
     /** Flyway takes the migrations up to this version for done on a database that has tables. */
