@@ -315,7 +315,10 @@ public enum StricterRule {
             "a cache of a tenant's rows whose key lacks the tenant; at run time, in Tenant.ALL: a"
                     + " seek by a natural key"),
     IDS_IN_BODIES("0.8.0", "at run time: a body whose id differs from the id in the path"),
-    SHIPPED_PROFILES("0.8.0", "doudou run in a shell whose GDD_ENV names a deployed environment");
+    SHIPPED_PROFILES(
+            "0.8.0",
+            "doudou run in a shell whose GDD_ENV names a deployed environment; shipping two"
+                    + " services that apply different migrations to one database");
 
     /** The name of the property in a POM, and of the compiler's option. */
     public static final String PROPERTY = "doudou.defaults";

@@ -8,8 +8,12 @@ import io.doudou.cli.kube.Manifests;
 import io.doudou.cli.kube.PrefixedSettings;
 import io.doudou.cli.kube.Rendering;
 import io.doudou.cli.project.BuiltSystem;
+import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.Service;
 import io.doudou.cli.project.SystemFolder;
+import io.doudou.cli.table.SharedHistory;
+import io.doudou.cli.upgrade.BuildDefaults;
+import io.doudou.release.StricterRule;
 import io.doudou.wiring.SystemKeys;
 
 import java.nio.file.Path;
@@ -51,6 +55,21 @@ final class SystemBuild {
             new PrefixedSettings(List.copyOf(built.keySet()), this::declaredIn)
                     .warnings(context.environment())
                     .forEach(context.terminal()::warning);
+            requireOwnHistories(system.get());
+        }
+    }
+
+    private void requireOwnHistories(BuiltSystem all) {
+        var rule = StricterRule.SHIPPED_PROFILES;
+        var variables = context.environment();
+        for (var shared : SharedHistory.in(all, it -> Environment.of(it, variables).variables())) {
+            if (shared.isLoopback()) {
+                context.terminal().warning(shared.problem() + ", unless they run on two machines");
+            } else if (BuildDefaults.binds(rule, all.root())) {
+                throw new Failure(shared.problem());
+            } else {
+                context.terminal().warning(shared.problem() + rule.note());
+            }
         }
     }
 

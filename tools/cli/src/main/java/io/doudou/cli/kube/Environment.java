@@ -1,9 +1,11 @@
 package io.doudou.cli.kube;
 
 import io.doudou.cli.edit.FileText;
+import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.project.Failure;
 import io.doudou.cli.project.FileTree;
 import io.doudou.cli.project.SystemFolder;
+import io.doudou.hosted.ProgramVariables;
 import io.doudou.option.Option;
 import io.doudou.option.Settings;
 
@@ -91,6 +93,12 @@ public record Environment(Path home, String name) {
     /** The settings of its files, without those of the process. */
     PodSettings settings() {
         return PodSettings.committed(home, profile(), Map.of());
+    }
+
+    /** The values of its files, among which those with the prefix of the service come first. */
+    public Map<String, String> variables() {
+        var all = settings().values();
+        return ProgramVariables.over(ProgramVariables.own(BuiltSystem.nameOf(home), all), all);
     }
 
     /** The settings from which its pods get theirs: of all programs, if they are one process. */

@@ -119,7 +119,7 @@ public final class BuiltSystem {
     }
 
     /** The folders with the classes of a program, and of the modules that it needs. */
-    List<Path> classesOf(SystemProgram program) {
+    public List<Path> classesOf(SystemProgram program) {
         var home = homeOf(program);
         return repository.whole().programsBelow(folder.root()).stream()
                 .filter(it -> it.folder().equals(home))

@@ -3,6 +3,8 @@ package io.doudou.cli.run;
 import io.doudou.cli.cluster.Printable;
 import io.doudou.cli.project.BuiltSystem;
 import io.doudou.cli.shell.Terminal;
+import io.doudou.cli.table.SharedHistory;
+import io.doudou.option.ProgramSettings;
 import io.doudou.option.Settings;
 import io.doudou.wiring.SystemKeys;
 import io.doudou.wiring.SystemModel;
@@ -51,6 +53,7 @@ final class DerivedSettings {
      */
     void check() {
         system.ifPresent(it -> it.check(terminal));
+        sharedHistories().forEach(terminal::warning);
     }
 
     /** Makes the next update read all programs, because their POMs or settings have changed. */
@@ -73,12 +76,26 @@ final class DerivedSettings {
 
     /** A conflict stops no run, because the next save may end it. */
     private void report(SystemModel model) {
-        var problems = Stream.concat(model.conflicts().stream(), model.gaps().stream()).toList();
+        var problems =
+                Stream.of(model.conflicts(), model.gaps(), sharedHistories())
+                        .flatMap(List::stream)
+                        .toList();
         problems.stream()
                 .filter(it -> !reported.contains(it))
                 .map(Printable::of)
                 .forEach(terminal::warning);
         reported = problems;
+    }
+
+    private List<String> sharedHistories() {
+        return system.stream()
+                .flatMap(it -> SharedHistory.in(it, this::variablesIn).stream())
+                .map(SharedHistory::problem)
+                .toList();
+    }
+
+    private Map<String, String> variablesIn(Path home) {
+        return ProgramSettings.startingWith(options.settingsIn(home), "");
     }
 
     Map<String, String> ofNode(String node, LocalService service) {

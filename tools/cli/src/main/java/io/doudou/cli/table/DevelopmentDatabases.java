@@ -30,7 +30,7 @@ import java.util.regex.Pattern;
 public final class DevelopmentDatabases {
 
     /** Other variables may change which files Flyway runs, and where it notes them. */
-    private static final Pattern FLYWAY_LAYOUT =
+    static final Pattern FLYWAY_LAYOUT =
             Pattern.compile("FLYWAY_(?!PLACEHOLDER|BASELINE_|CONNECT_|LOCK_).*");
 
     private final LocalDatabases servers;
