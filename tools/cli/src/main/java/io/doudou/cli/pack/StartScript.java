@@ -188,7 +188,8 @@ public final class StartScript {
         # 143: ended by SIGTERM.
         SuccessExitStatus=143
         # The program ends itself at most 5 s after GDD_STOP_DELAY and GDD_GRACE_TIMEOUT.
-        TimeoutStopSec=infinity
+        # This only limits the wait for a frozen one; keep it above their sum.
+        TimeoutStopSec=15min
         # Its child processes are killed after it has ended.
         KillMode=mixed
         NoNewPrivileges=yes

@@ -185,10 +185,10 @@ class PackedServiceTest {
     }
 
     @Test
-    void systemdKillsNothingBeforeTheProgramHasEnded() {
+    void systemdWaitsForALongGracePeriodButNotForEver() {
         assertThat(new StartScript(service).writeUnit())
                 .content()
-                .contains("\nTimeoutStopSec=infinity\n", "\nKillMode=mixed\n");
+                .contains("\nTimeoutStopSec=15min\n", "\nKillMode=mixed\n");
     }
 
     @Test
