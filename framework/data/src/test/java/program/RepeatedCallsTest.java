@@ -206,6 +206,40 @@ class RepeatedCallsTest {
     }
 
     @Test
+    void anAttemptThatFailsAfterTwoWritesToOneServiceIsReported() {
+        var client = clientOfShop("0.8.0");
+        Runnable refund = () -> client.none(Call.of("Refund", "POST", "/pay").once());
+        shop.use(Inbox.of(shop.use(Databases.withDefaults("0.8.0", Databases.create(Dialect.H2)))));
+        Runnable failure =
+                () -> {
+                    throw new IllegalStateException("sold out");
+                };
+        var steps =
+                Map.of(
+                        "undone", List.of(payment(client), refund, failure),
+                        "failed", List.of(payment(client), failure),
+                        "declined", List.of(payment(client), refund));
+        steps.forEach(
+                (topic, all) ->
+                        shop.subscribe(
+                                Listeners.none()
+                                        .on(topic, _ -> all.forEach(Runnable::run))
+                                        .queue(topic)
+                                        .once()));
+        shop.start();
+
+        try (var log = new LogLines(Inbox.class)) {
+            steps.keySet().forEach(it -> shop.broker().publish(it, Message.of("placed")));
+            eventually(() -> payments.get() >= 5 && !log.with("undoes the first").isEmpty());
+
+            assertThat(log.with("undoes the first"))
+                    .singleElement()
+                    .asString()
+                    .contains("undone has failed after it had called Pay and then Refund of bank");
+        }
+    }
+
+    @Test
     void earlierDefaultsWarnAReceiverWithoutOnceForEachPlace() {
         var payment = payment(clientOfShop("0.7.0"));
         var calls = List.of(payment, payment, payment);

@@ -8,6 +8,7 @@ import io.doudou.option.Settings;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Properties;
 
 /** A setting has the effect that its author meant, or the program says that it has none. */
+@Isolated("Application.from resets the loggers to which other tests listen")
 class IgnoredSettingsTest {
 
     private static final Option<Boolean> DISCOUNT = Option.flag("SHOP_DISCOUNT", true).live();

@@ -14,6 +14,7 @@ import org.jooq.impl.QOM;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -70,13 +71,28 @@ record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
         }
     }
 
-    /** A page that continues after a key skips the other rows with that key. */
+    /**
+     * A page that continues after a key skips the other rows with that key. Its order counts up to
+     * the last column that the query compares.
+     */
     private void addSeek(VisitContext visit, Predicate<QueryPart> isCompared) {
-        queryAround(visit)
-                .filter(query -> query.$limit() != null)
-                .map(query -> query.$orderBy().stream().map(SortField::$field).toList())
-                .filter(order -> !order.isEmpty() && isCompared.test(order.getLast()))
-                .ifPresent(order -> addAll(Kind.SEEK, visit, order));
+        var order = queryAround(visit).map(ComparedKeys::orderOfPage).orElse(List.of());
+        var compared = order.reversed().stream().dropWhile(isCompared.negate()).toList();
+        Predicate<KeyUse> isEarlier =
+                it -> it.kind() == Kind.SEEK && new HashSet<>(order).containsAll(it.operands());
+        if (!compared.isEmpty()
+                && uses.stream()
+                        .filter(isEarlier)
+                        .allMatch(it -> it.operands().size() <= compared.size())) {
+            uses.removeIf(isEarlier.and(it -> it.operands().size() < compared.size()));
+            addAll(Kind.SEEK, visit, compared);
+        }
+    }
+
+    private static List<QueryPart> orderOfPage(Select<?> query) {
+        return query.$limit() == null
+                ? List.of()
+                : query.$orderBy().stream().<QueryPart>map(SortField::$field).toList();
     }
 
     private static Optional<? extends Select<?>> queryAround(VisitContext visit) {

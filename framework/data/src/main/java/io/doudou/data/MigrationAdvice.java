@@ -36,6 +36,7 @@ final class MigrationAdvice {
                     + " start once with FLYWAY_OUT_OF_ORDER=true in the environment.";
         }
         return "Bring back the file that this database has run, with \"git restore --source COMMIT"
-                + " FILE\", and put the change into a new one: \"doudou ddl migration NAME\".";
+                + " FILE\", and put the change into a new one: \"doudou ddl migration NAME\"."
+                + " If another service uses this database, give each its own GDD_DB_URL.";
     }
 }

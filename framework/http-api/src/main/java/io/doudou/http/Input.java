@@ -333,9 +333,14 @@ public final class Input {
      * @throws Fault 400 for another id
      */
     public <T> void checkPathId(
-            String name, Scalar<T> type, T ofPath, @Nullable T ofBody, boolean refuses) {
+            String route,
+            String name,
+            Scalar<T> type,
+            T ofPath,
+            @Nullable T ofBody,
+            boolean refuses) {
         if (ofBody != null && !ofBody.equals(ofPath)) {
-            PathIds.report(name, type.format(ofBody), refuses, problems);
+            PathIds.report(route, name, type.format(ofBody), refuses, problems);
             problems.throwIfAny();
         }
     }

@@ -4,6 +4,7 @@ import io.doudou.fault.Problems;
 import io.doudou.warning.WarnOnce;
 
 import java.lang.System.Logger.Level;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -22,18 +23,19 @@ final class PathIds {
 
     private PathIds() {}
 
-    static void report(String name, String otherId, boolean refuses, Problems problems) {
+    static void report(
+            String route, String name, String otherId, boolean refuses, Problems problems) {
         if (UNSET.contains(otherId)) {
             return;
         }
         if (refuses) {
             problems.add(name, RULE);
-        } else if (WARNED.isDue(name)) {
+        } else if (WARNED.isDue(List.of(route, name))) {
             System.getLogger(Input.class.getName())
                     .log(
                             Level.WARNING,
-                            "the member %s of a body is not the id in the path, so the method may write another row than it has checked (a 400 from doudou.defaults 0.8.0 on)"
-                                    .formatted(name));
+                            "at %s, the member %s of a body is not the id in the path, so the method may write another row than it has checked: if they mean different things, rename the path's variable (a 400 from doudou.defaults 0.8.0 on)"
+                                    .formatted(route, name));
         }
     }
 }

@@ -63,7 +63,7 @@ final class ShippedProfile {
                             homes.add(system.root());
                             homes.addAll(system.modules());
                         });
-        return profile.matches("prod(uction)?")
+        return profile.matches("prod(uction)?|stag(e|ing)")
                 || homes.stream().anyMatch(it -> hasFilesOf(profile, it));
     }
 

@@ -129,11 +129,14 @@ class OneProcessShippingTest {
         assertThat(depot.run(variables, "svc settings").output())
                 .contains("the files lack STOCK_SUPPLIER, which", "ships with the text ${...}")
                 .doesNotContain("secret-of");
+        var database = Map.of("GDD_ENV", "staging", "GDD_DB_URL", "jdbc:postgresql://db/stock");
+        assertThat(depot.run(database, "svc settings").output()).contains("lack GDD_DB_URL, which");
     }
 
     @Test
     void aShellThatHasShippedRunsTheWorkingTreeThereOnlyOnRequest() throws IOException {
         var depot = original.copyTo(folder);
+        assertThat(depot.fails("staging", "", "run")).contains("add: --env staging");
         depot.succeeds("staging", "", "svc settings");
 
         assertThat(depot.fails("prod", "", "run")).contains("add: --env prod");

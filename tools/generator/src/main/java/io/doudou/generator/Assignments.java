@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 import javax.lang.model.element.Element;
 import javax.lang.model.element.ExecutableElement;
@@ -56,12 +57,17 @@ final class Assignments {
 
     /** Each tree of some code, and of the values of the locals and methods that it uses. */
     List<TreePath> behind(TreePath code) {
+        return behind(code, _ -> false);
+    }
+
+    /** The same without some trees, and what only they lead to. */
+    List<TreePath> behind(TreePath code, Predicate<TreePath> isLeftOut) {
         var found = new ArrayList<TreePath>();
         var seen = new HashSet<Tree>();
         var pending = new ArrayDeque<>(List.of(code));
         while (!pending.isEmpty()) {
             var next = pending.remove();
-            if (seen.add(next.getLeaf())) {
+            if (seen.add(next.getLeaf()) && !isLeftOut.test(next)) {
                 found.add(next);
                 pending.addAll(Paths.childrenOf(next));
                 var element = trees.getElement(next);

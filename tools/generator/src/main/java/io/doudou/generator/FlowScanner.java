@@ -37,6 +37,9 @@ abstract class FlowScanner extends CallScanner {
     /** Gets each call and method reference. */
     abstract void visitCall(TreePath call, ExecutableElement method);
 
+    /** The trees of earlier classes are no longer valid. */
+    void beginTopLevelClass() {}
+
     /** Those of the class that is being visited. */
     final Assignments assignments() {
         if (assignments == null) {
@@ -68,6 +71,7 @@ abstract class FlowScanner extends CallScanner {
     public final @Nullable Void visitClass(ClassTree type, @Nullable Void unused) {
         if (getCurrentPath().getParentPath().getLeaf() instanceof CompilationUnitTree) {
             assignments = null;
+            beginTopLevelClass();
         }
         var element = trees.getElement(getCurrentPath());
         return element == null || has(element, "io.doudou.api.Generated")

@@ -4,6 +4,7 @@ import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.ThrowTree;
+import com.sun.source.tree.TryTree;
 import com.sun.source.util.TreePath;
 
 import io.doudou.release.ReleaseNumber;
@@ -11,8 +12,10 @@ import io.doudou.release.StricterRule;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.ExecutableElement;
@@ -24,22 +27,28 @@ import javax.lang.model.element.ExecutableElement;
 final class RepeatedCalls extends FlowScanner {
 
     private static final String CHANGING =
-            ", which differs in each attempt, so a retry would make it a second"
-                    + " time: use Inbox.currentId() as the id, and take a time from the request or"
-                    + " the event, or let the called service set it";
+            "this call gets %s, which differs in each attempt, so a retry would make it a second"
+                + " time: use Inbox.currentId() as the id, and take a time from the request or the"
+                + " event, or let the called service set it";
+
+    private static final String CHANGING_KEY =
+            "this key has %s, which differs in each attempt, so a retry would repeat its calls:"
+                + " make it of values that stay the same, such as Inbox.currentId() or an id in the"
+                + " request or the event";
 
     private static final String UNDONE =
             "this call may undo an earlier call with @Once, and the method then throws; a retry"
                     + " would get the stored result of the earlier call, which has lost its"
-                    + " effect: return a result instead of throwing, or give the earlier call a"
-                    + " random key with withIdempotencyKey";
+                    + " effect: return a result instead of throwing";
 
-    private static final String RETRIED =
-            "clients and gateways repeat the GET, PUT, DELETE or @Idempotent method that makes this"
-                    + " call, and it would get a new key each time: give that method @Once, or this"
-                    + " call a key that follows from the request, with withIdempotencyKey";
+    private static final String OF_JOB =
+            "a job makes this call, so its next run would repeat it with a new key after a failure:"
+                    + " give it a key that follows from its work, such as the invoice and the"
+                    + " month, with withIdempotencyKey";
 
     private static final String OWN_KEY = "io.doudou.http.ServiceClient.withIdempotencyKey";
+
+    private static final String TASK_OF_JOB = "io.doudou.job.Job.Task";
 
     private static final int DEPTH_MAX = 5;
 
@@ -49,13 +58,25 @@ final class RepeatedCalls extends FlowScanner {
     /** Stands for the lambdas that receive events. */
     private static final Object RECEIVER = new Object();
 
+    /** Stands for the lambdas that are jobs. */
+    private static final Object JOB = new Object();
+
     private final Marks ofAttempts = new Marks();
     private final Marks ofRetries = new Marks();
+    private final Marks ofJobs = new Marks();
     private final UndoneCalls undone = new UndoneCalls(this, this::hasDerivedKey);
+    private final ProgramValues program = new ProgramValues();
+    private ValueReader values = new ValueReader(this, program, this::ownerOf);
 
     RepeatedCalls(ProcessingEnvironment environment, ReleaseNumber defaults) {
         super(environment, StricterRule.REPEATED_CALLS, defaults);
         ofAttempts.mark(RECEIVER);
+        ofJobs.mark(JOB);
+    }
+
+    @Override
+    void beginTopLevelClass() {
+        values = new ValueReader(this, program, this::ownerOf);
     }
 
     @Override
@@ -66,52 +87,70 @@ final class RepeatedCalls extends FlowScanner {
             } else if (declarations.isRetried(method)) {
                 ofRetries.mark(method);
             }
-            declarations.overriddenBy(method).forEach(it -> link(it, method));
+            program.addResult(method, values.read(assignments().valuesOf(method)));
+            for (var overridden : declarations.overriddenBy(method)) {
+                link(overridden, method);
+                program.addOverride(method, overridden);
+                if (classOf(overridden).toString().equals(TASK_OF_JOB)) {
+                    ofJobs.mark(method);
+                }
+            }
         }
         return super.visitMethod(declaration, null);
     }
 
     @Override
     public @Nullable Void visitThrow(ThrowTree statement, @Nullable Void unused) {
-        var owner = ownerOf(getCurrentPath());
-        undone.before(getCurrentPath())
-                .ifPresent(undo -> ofAttempts.whenMarked(owner, () -> report(UNDONE, undo)));
+        undone.before(getCurrentPath(), reportingUndo());
         return super.visitThrow(statement, null);
     }
 
     @Override
+    public @Nullable Void visitTry(TryTree statement, @Nullable Void unused) {
+        undone.inFinally(getCurrentPath(), reportingUndo());
+        return super.visitTry(statement, null);
+    }
+
+    private Consumer<TreePath> reportingUndo() {
+        var owner = ownerOf(getCurrentPath());
+        return undo -> ofAttempts.whenMarked(owner, () -> report(UNDONE, undo));
+    }
+
+    @Override
     void visitCall(TreePath call, ExecutableElement method) {
+        var owner = ownerOf(call);
+        undone.add(owner, call);
         if (hasDerivedKey(call)) {
-            ofRetries.whenMarked(ownerOf(call), () -> report(RETRIED, call));
-            ChangingValues.inArgumentsOf(call, this).forEach(it -> checkSource(it, call));
+            ofRetries.withOrigin(
+                    owner, it -> report(problemOfRetried((ExecutableElement) it), call));
+            ofJobs.whenMarked(owner, () -> report(OF_JOB, call));
+            checkArguments(call, ofAttempts, CHANGING);
+        } else if (nameOf(call).equals(OWN_KEY)) {
+            List.of(ofAttempts, ofRetries).forEach(it -> checkArguments(call, it, CHANGING_KEY));
         } else if (isOfProgram(method)) {
-            link(ownerOf(call), method);
+            link(owner, method);
+            program.addCall(method, values.readCall(call));
         }
     }
 
-    /** A method may get a changing value from one caller, and be repeated for another. */
-    private void checkSource(TreePath source, TreePath call) {
-        var problem = "this call gets " + describe(source) + CHANGING;
-        var user = ownerOf(call);
-        ofAttempts.whenMarked(
-                ownerOf(source), () -> ofAttempts.whenMarked(user, () -> report(problem, call)));
+    private void checkArguments(TreePath call, Marks repeated, String problem) {
+        var arguments = values.read(Paths.argumentsOf(call));
+        repeated.whenMarked(
+                ownerOf(call),
+                () -> Trail.search(arguments, repeated, it -> report(problem.formatted(it), call)));
     }
 
-    private String describe(TreePath source) {
-        var name = nameOf(source);
-        var unit = source.getCompilationUnit();
-        long start = trees.getSourcePositions().getStartPosition(unit, source.getLeaf());
-        return "%s of line %s"
-                .formatted(
-                        name.startsWith("io.doudou.")
-                                ? "a value that is generated by the insert"
-                                : "the " + name.replaceAll("^[a-z.]+", "") + "()",
-                        unit.getLineMap().getLineNumber(start));
+    private static String problemOfRetried(ExecutableElement method) {
+        return ("clients and gateways repeat the GET, PUT, DELETE or @Idempotent method %s.%s, and"
+                    + " this call would get a new key each time: give that method @Once, and let"
+                    + " its callers send a key; or give this call a key with withIdempotencyKey"
+                    + " that no later change has again, such as the id and the version of its row")
+                .formatted(classOf(method).getSimpleName(), method.getSimpleName());
     }
 
     private void link(Object caller, ExecutableElement callee) {
-        ofAttempts.link(caller, callee);
-        ofRetries.link(caller, callee);
+        List.of(ofAttempts, ofRetries, ofJobs).forEach(it -> it.link(caller, callee));
+        undone.link(caller, callee);
     }
 
     /** The method whose attempts repeat some code. */
@@ -127,6 +166,9 @@ final class RepeatedCalls extends FlowScanner {
                 }
                 if (isReceiver(path)) {
                     return RECEIVER;
+                }
+                if (String.valueOf(trees.getTypeMirror(path)).equals(TASK_OF_JOB)) {
+                    return JOB;
                 }
             }
         }

@@ -1,11 +1,14 @@
 package io.doudou.generator;
 
 import com.sun.source.tree.AssignmentTree;
+import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.IfTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
 import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.NewClassTree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 
 import io.doudou.generator.read.SharedTables;
@@ -36,9 +39,10 @@ import javax.lang.model.util.ElementFilter;
 final class TenantCaches extends FlowScanner {
 
     private static final String PROBLEM =
-            "this keeps what one tenant has read, and gives it to all others: use a cache whose key"
-                    + " has the tenant, as in record Key(Optional<Tenant> tenant, long id) with"
-                    + " Tenant.find()";
+            "this keeps what one tenant has read, and may give it to all others: use a cache whose"
+                    + " key has the tenant, as in record Key(Optional<Tenant> tenant, long id) with"
+                    + " Tenant.find(); if no other tenant can reach the entry, write"
+                    + " @SuppressWarnings(\"doudou\") on the field";
 
     private static final String CACHE = "com\\.(github\\.benmanes\\.caffeine|google\\.common)\\.";
 
@@ -47,6 +51,13 @@ final class TenantCaches extends FlowScanner {
                     "java\\.util\\.[\\w.]*Map\\.(put(IfAbsent)?|compute(IfAbsent)?|merge)|"
                             + CACHE
                             + "cache\\.\\w*Cache\\.(get|put)");
+
+    private static final Pattern FILLS =
+            Pattern.compile("java\\.util\\.[\\w.]+\\.(addAll|putAll)|.*\\.atomic\\.\\w+\\.set");
+
+    /** No other caller can name such a key. */
+    private static final Pattern MAKES_TOKEN =
+            Pattern.compile("java\\.util\\.UUID\\.randomUUID|java\\.security\\.SecureRandom\\..*");
 
     private static final Pattern LOADS = Pattern.compile(CACHE + "cache\\.\\w+\\.build(Async)?");
 
@@ -57,13 +68,17 @@ final class TenantCaches extends FlowScanner {
     private static final Pattern READS_OF_JOOQ =
             Pattern.compile("org\\.jooq\\.\\w+\\.(from|selectFrom|\\w*[jJ]oin|fetch\\w*)");
 
-    private static final Pattern IS_SHARED = Pattern.compile("Concurrent\\w*Map|" + CACHE);
+    private static final Pattern IS_SHARED =
+            Pattern.compile("Concurrent\\w*Map|CopyOnWrite|AtomicReference|" + CACHE);
 
     private static final Pattern NAMES_TENANT =
             Pattern.compile("^\\w*(?i:tenant)|io\\.doudou\\.call\\.(Tenant|Caller)\\b");
 
     /** The methods whose results may come from a table with tenants. */
     private final Marks readers = new Marks();
+
+    /** The classes whose objects outlive a call, because a service or a static field has one. */
+    private final Marks lasting = new Marks();
 
     TenantCaches(ProcessingEnvironment environment, ReleaseNumber defaults) {
         super(environment, StricterRule.MIXED_TENANTS, defaults);
@@ -77,13 +92,24 @@ final class TenantCaches extends FlowScanner {
         return super.visitMethod(declaration, null);
     }
 
+    @Override
+    public @Nullable Void visitVariable(VariableTree variable, @Nullable Void unused) {
+        var field = trees.getElement(getCurrentPath());
+        if (field != null
+                && field.getKind().isField()
+                && field.asType() instanceof DeclaredType type) {
+            whenLasting(field, () -> lasting.mark(type.asElement()));
+        }
+        return super.visitVariable(variable, null);
+    }
+
     /** A field that is filled when it is first needed is a cache with one entry. */
     @Override
     public @Nullable Void visitAssignment(AssignmentTree assignment, @Nullable Void unused) {
         var place = getCurrentPath();
         var field = trees.getElement(new TreePath(place, assignment.getVariable()));
-        if (field != null && field.getKind().isField() && isOfAllCalls(field) && isInIf(place)) {
-            check(place, new TreePath(place, assignment.getExpression()));
+        if (field != null && field.getKind().isField() && isInIf(place)) {
+            checkField(field, place, new TreePath(place, assignment.getExpression()));
         }
         return super.visitAssignment(assignment, null);
     }
@@ -93,17 +119,64 @@ final class TenantCaches extends FlowScanner {
         resultFedBy(call).ifPresent(owner -> whenRead(call, () -> readers.mark(owner)));
         var arguments = Paths.argumentsOf(call);
         var name = nameOf(call);
-        if (arguments.size() > 1 && STORES.matcher(name).matches() && isOnSharedField(call)) {
-            if (assignments().behind(arguments.getFirst()).stream().noneMatch(this::namesTenant)) {
-                check(call, arguments.get(1));
-            }
-        } else if (arguments.size() == 1 && LOADS.matcher(name).matches()) {
-            check(call, arguments.getFirst());
+        if (arguments.size() > 1 && STORES.matcher(name).matches()) {
+            fieldOf(call)
+                    .filter(_ -> isSharedKey(arguments.getFirst()))
+                    .ifPresent(it -> checkField(it, call, arguments.get(1)));
+        } else if (arguments.size() == 1 && FILLS.matcher(name).matches() && isInIf(call)) {
+            fieldOf(call).ifPresent(it -> checkField(it, call, arguments.getFirst()));
+        } else if (arguments.size() == 1 && LOADS.matcher(name).matches() && !isSuppressed(call)) {
+            check(arguments.getFirst(), () -> report(PROBLEM, call));
         }
     }
 
-    private void check(TreePath place, TreePath value) {
-        assignments().behind(value).forEach(it -> whenRead(it, () -> report(PROBLEM, place)));
+    private void checkField(Element field, TreePath place, TreePath value) {
+        if (UncheckedResults.isSuppressed(field) || isSuppressed(place)) {
+            return;
+        }
+        Runnable report = () -> report(PROBLEM, place);
+        check(value, isThreadSafe(field) ? report : () -> whenLasting(field, report));
+    }
+
+    private void check(TreePath value, Runnable ifOfTenant) {
+        assignments().behind(value, this::isOfChosenTenant).forEach(it -> whenRead(it, ifOfTenant));
+    }
+
+    /** Looks at the declarations around the code, and at a field that it assigns. */
+    private boolean isSuppressed(TreePath code) {
+        for (var path = code; path != null; path = path.getParentPath()) {
+            var declared =
+                    switch (path.getLeaf()) {
+                        case ClassTree _, MethodTree _, VariableTree _ -> trees.getElement(path);
+                        case AssignmentTree it ->
+                                trees.getElement(new TreePath(path, it.getVariable()));
+                        default -> null;
+                    };
+            if (declared != null && UncheckedResults.isSuppressed(declared)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Whether the requests of two tenants visibly may have the same key. */
+    private boolean isSharedKey(TreePath key) {
+        return assignments().behind(key).stream()
+                .noneMatch(
+                        it ->
+                                namesTenant(it)
+                                        || MAKES_TOKEN.matcher(nameOf(it)).matches()
+                                        || isHelperOfOtherClass(it));
+    }
+
+    /** It may add the tenant to a key. */
+    private boolean isHelperOfOtherClass(TreePath call) {
+        return call.getLeaf() instanceof MethodInvocationTree
+                && trees.getElement(call) instanceof ExecutableElement method
+                && isOfProgram(method)
+                && !nameOf(call).matches("(io\\.doudou\\.data|org\\.jooq)\\..*")
+                && !ValueReader.isAccessor(method)
+                && assignments().valuesOf(method).isEmpty();
     }
 
     /** Runs the action if a call reads for the current tenant, which a later class may show. */
@@ -138,12 +211,16 @@ final class TenantCaches extends FlowScanner {
     /** Such code has the same result for each caller. */
     private boolean choosesTenant(TreePath code) {
         for (var path = code.getParentPath(); path != null; path = path.getParentPath()) {
-            if (path.getLeaf() instanceof MethodInvocationTree
-                    && nameOf(path).matches("io\\.doudou\\.call\\.Tenant\\.(call|run)")) {
+            if (isOfChosenTenant(path)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private boolean isOfChosenTenant(TreePath code) {
+        return code.getLeaf() instanceof MethodInvocationTree
+                && nameOf(code).matches("io\\.doudou\\.call\\.Tenant\\.(call|run)");
     }
 
     /** The method around a call, if it has a result. */
@@ -189,31 +266,42 @@ final class TenantCaches extends FlowScanner {
                 .anyMatch(it -> has(it, "io.doudou.data.TenantId"));
     }
 
-    private boolean isOnSharedField(TreePath call) {
+    private Optional<Element> fieldOf(TreePath call) {
         var holder = Paths.receiverOf(call);
         if (holder.filter(it -> nameOf(it).endsWith(".asMap")).isPresent()) {
             holder = holder.flatMap(Paths::receiverOf);
         }
-        return holder.map(trees::getElement)
-                .filter(it -> it.getKind().isField())
-                .filter(it -> isOfAllCalls(it) || isThreadSafe(it))
-                .isPresent();
+        return holder.map(trees::getElement).filter(it -> it.getKind().isField());
     }
 
     private boolean isThreadSafe(Element field) {
-        return IS_SHARED.matcher(field.asType().toString()).find()
+        return field.getModifiers().contains(Modifier.VOLATILE)
+                || IS_SHARED.matcher(field.asType().toString()).find()
                 || assignments().valuesOf(field).stream()
-                        .anyMatch(it -> IS_SHARED.matcher(it.getLeaf().toString()).find());
+                        .anyMatch(
+                                it ->
+                                        it.getLeaf() instanceof NewClassTree made
+                                                && IS_SHARED
+                                                        .matcher(made.getIdentifier().toString())
+                                                        .find());
     }
 
     /** Any other object may live only as long as one call. */
-    private boolean isOfAllCalls(Element field) {
-        return field.getModifiers().contains(Modifier.STATIC)
-                || (field.getEnclosingElement() instanceof TypeElement owner
-                        && owner.getInterfaces().stream()
-                                .map(environment.getTypeUtils()::asElement)
-                                .anyMatch(
-                                        it -> it != null && has(it, "io.doudou.service.Service")));
+    private void whenLasting(Element field, Runnable action) {
+        if (!(field.getEnclosingElement() instanceof TypeElement owner)) {
+            return;
+        }
+        if (field.getModifiers().contains(Modifier.STATIC) || isService(owner)) {
+            action.run();
+        } else {
+            lasting.whenMarked(owner, action);
+        }
+    }
+
+    private boolean isService(TypeElement type) {
+        return type.getInterfaces().stream()
+                .map(environment.getTypeUtils()::asElement)
+                .anyMatch(it -> it != null && has(it, "io.doudou.service.Service"));
     }
 
     private static boolean isInIf(TreePath code) {

@@ -46,6 +46,10 @@ class PathIdsTest {
                 @Post("/groups/{id}") void join(long id, User user);
                 @Put("/groups/{id}/owner") void own(long id, User user);
                 @Put("/names/{name}") void rename(String name, User user);
+                @Post("/users/{id}/wishes") void wish(UUID id, Order order);
+                @Post("/users/{id}") void update(long id, User user);
+                @Put("/carts/{productId}") void line(long productId, User line);
+                @Put("/owners/{from}/orders/{id}") void give(UUID from, long id, Order order);
                 @Put("/shown/{id}") void show(long id, Shown shown);
             }
             """;
@@ -69,6 +73,9 @@ class PathIdsTest {
                     PUT   | /tags/1              | {'id':2}            | id
                     POST  | /users/<ada>/orders   | {'userId':'<bob>'}  | userId
                     PUT   | /users/<ada>/orders/1 | {'id':2}            | id
+                    PUT   | /users/<ada>/orders/1 | {'userId':'<bob>'}  | userId
+                    POST  | /users/<ada>/wishes   | {'userId':'<bob>'}  | userId
+                    POST  | /users/1              | {'id':2,'name':'a'} | id
                     """)
     void anotherIdIsRefused(String verb, String path, String body, String member) throws Exception {
         var response = send(shop, verb, path, body);
@@ -90,7 +97,9 @@ class PathIdsTest {
                     PUT   | /tags/1               | {'id':0}
                     PUT   | /tags/1               | {}
                     POST  | /users/<ada>/orders   | {'id':7,'userId':'<ada>'}
-                    PUT   | /users/<ada>/orders/1 | {'id':1,'userId':'<bob>'}
+                    PUT   | /owners/<ada>/orders/1 | {'id':1,'userId':'<bob>'}
+                    POST  | /users/<ada>/wishes   | {'id':7,'userId':'<ada>'}
+                    PUT   | /carts/1              | {'id':2,'name':'a'}
                     POST  | /groups/1             | {'id':2,'name':'a'}
                     PUT   | /groups/1/owner       | {'id':2,'name':'a'}
                     PUT   | /names/old            | {'id':2,'name':'new'}
@@ -108,7 +117,10 @@ class PathIdsTest {
             var response = send(old, "PUT", "/users/1", "{'id':2,'name':'a'}");
 
             assertThat(response.statusCode()).isBetween(200, 204);
-            assertThat(log.with("is not the id in the path")).hasSize(1);
+            assertThat(log.with("is not the id in the path"))
+                    .singleElement()
+                    .asString()
+                    .contains("PUT /users/{id}");
         }
     }
 

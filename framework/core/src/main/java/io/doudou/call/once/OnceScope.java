@@ -11,9 +11,11 @@ import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,6 +47,11 @@ public final class OnceScope {
     private final Consumer<String> warnings;
     private final Map<List<String>, CallSlots> calls = new LinkedHashMap<>();
     private final Map<UUID, Integer> events = new HashMap<>();
+
+    /** The first call with {@code @Once} of each service. */
+    private final Map<String, String> firstCalls = new HashMap<>();
+
+    private final Set<String> warningsOfFailure = new LinkedHashSet<>();
 
     /**
      * The same in each attempt.
@@ -140,6 +147,23 @@ public final class OnceScope {
         warnings.accept(
                 "%s takes effect once, but calls %s, which another attempt would run again: give that method @Once, or @Idempotent if a repeat does no harm, or publish an event through the outbox"
                         .formatted(name, route));
+    }
+
+    /** Remembers a call that has succeeded, and may have changed the data of a service. */
+    public synchronized void noteWrite(String service, String route, boolean isOnce) {
+        var first = firstCalls.get(service);
+        if (first != null) {
+            warningsOfFailure.add(
+                    "%s has failed after it had called %s and then %s of %s. If the second call undoes the first, a retry gets the first one's stored result without its effect: return a result instead of throwing"
+                            .formatted(name, first, route, service));
+        } else if (isOnce && derivesKeys) {
+            firstCalls.put(service, route);
+        }
+    }
+
+    /** Reports the calls that the attempt may have undone before it was rolled back. */
+    public synchronized void noteFailure() {
+        warningsOfFailure.forEach(warnings);
     }
 
     /**

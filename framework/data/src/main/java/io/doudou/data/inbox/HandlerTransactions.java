@@ -13,6 +13,8 @@ import io.doudou.time.Breakpoints;
 import io.doudou.time.Ticker;
 import io.doudou.warning.WarnOnce;
 
+import org.jspecify.annotations.Nullable;
+
 import java.lang.System.Logger;
 import java.lang.System.Logger.Level;
 import java.time.Duration;
@@ -91,12 +93,17 @@ final class HandlerTransactions {
                                                         boundary.transaction(
                                                                 handler.terms(),
                                                                 () -> steps.run(run))));
-        if (Housekeeping.isInTransaction(database)) {
-            return transaction.call();
+        try {
+            if (Housekeeping.isInTransaction(database)) {
+                return transaction.call();
+            }
+            return isStrict
+                    ? shares.call(handler.kind(), handler.name(), transaction)
+                    : counted(transaction);
+        } catch (Exception failure) {
+            run.noteFailure();
+            throw failure;
         }
-        return isStrict
-                ? shares.call(handler.kind(), handler.name(), transaction)
-                : counted(transaction);
     }
 
     private <T> T counted(Callable<T> transaction) throws Exception {
@@ -125,6 +132,7 @@ final class HandlerTransactions {
         private final Handler handler;
         private final OnceScope.Seed seed;
         private final KeptWrites kept = new KeptWrites(database);
+        private @Nullable OnceScope lastAttempt;
 
         private Run(Handler handler, OnceScope.Seed seed) {
             this.handler = handler;
@@ -152,6 +160,7 @@ final class HandlerTransactions {
 
         /** Runs the program's work. */
         <T> T handle(Callable<T> work) throws Exception {
+            noteFailure();
             var scope =
                     new OnceScope(
                             handler.name(),
@@ -159,6 +168,7 @@ final class HandlerTransactions {
                             tenants::current,
                             derivesKeys,
                             HandlerTransactions.this::warn);
+            lastAttempt = scope;
             T result =
                     kept.during(
                             () ->
@@ -170,6 +180,12 @@ final class HandlerTransactions {
                                             () -> scope.call(() -> timed(work))));
             scope.divergedRoutes().forEach(this::reportDivergence);
             return result;
+        }
+
+        private void noteFailure() {
+            if (lastAttempt != null) {
+                lastAttempt.noteFailure();
+            }
         }
 
         /** The server's own message does not say who has set its limit. */

@@ -3,6 +3,7 @@ package io.doudou.data.inbox;
 import io.doudou.data.Database;
 import io.doudou.data.DatabaseException;
 import io.doudou.data.DatabaseUnavailable;
+import io.doudou.data.Dialect;
 import io.doudou.data.StatementRefused;
 import io.doudou.data.TransactionConflict;
 import io.doudou.data.schema.IndexDefinition;
@@ -85,6 +86,11 @@ final class InboxSchema {
             if (!isReadable(NAME)) {
                 throw refused;
             }
+        }
+        if (database.dialect() == Dialect.H2 && !isReadable(NAME)) {
+            throw new IllegalStateException(
+                    "this H2 file finds names only in quotes: create it with"
+                        + " ;DATABASE_TO_LOWER=TRUE;CASE_INSENSITIVE_IDENTIFIERS=TRUE in its URL");
         }
     }
 

@@ -62,6 +62,16 @@ class InboxTroubleTest {
     }
 
     @Test
+    void anH2FileThatNeedsQuotesIsNamedWithItsCure() {
+        var url = "jdbc:h2:" + folder.resolve("own");
+        try (var own = Database.at(url);
+                var inbox = Inbox.of(own)) {
+            assertThatThrownBy(() -> run(inbox, call("a"), () -> "ok"))
+                    .hasMessageContaining("DATABASE_TO_LOWER=TRUE");
+        }
+    }
+
+    @Test
     void aHandlerMayChooseAnotherSchema() throws Exception {
         execute(database, "create schema tenant");
         try (var inbox = Inbox.of(database)) {

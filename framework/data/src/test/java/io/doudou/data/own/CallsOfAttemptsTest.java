@@ -52,7 +52,7 @@ class CallsOfAttemptsTest {
             import shop.Bank.Charge;
 
             abstract class Till implements Shop {
-                Bank bank; BankClient client; OrderRowDao orders; Clock clock; Events events; Cashier cashier;
+                Bank bank; BankClient client; OrderRowDao orders; Clock clock; Events events; Cashier cashier; Helpers.Rows rows;
                 io.doudou.http.ServiceClient raw; io.doudou.data.Database database;
                 record Basket(UUID id, long cents) { static Basket of(UUID id, long cents) { return new Basket(id, cents); } }
                 abstract boolean reserve();
@@ -70,11 +70,30 @@ class CallsOfAttemptsTest {
             class Cashier {
                 Bank bank;
                 void take() { bank.charge(new Bank.Charge(UUID.randomUUID().toString(), 1)); }
+                void take(String order, long cents) { bank.charge(new Bank.Charge(order, cents)); }
+                void giveBack() { bank.refund(1); }
                 void listen() { EventsTopics.onPlaced(this::onPlaced); }
                 void onPlaced(Shop.Order order) { %s }
             }
             """;
 
+    private static final String HELPERS =
+            """
+            class Helpers {
+                interface Rows { OrderRow save(OrderRow row); }
+                record Stored(OrderRowDao dao) implements Rows { public OrderRow save(OrderRow row) { return dao.insert(row); } }
+                record Draft(String code, long cents) {
+                    static Draft create(long price) { return new Draft(nextId(), price); }
+                    String label() { return "o-" + code; }
+                }
+                static String nextId() { return UUID.randomUUID().toString(); }
+                static String text(Object value) { return value.toString(); }
+                static String endless(String text) { return text.isEmpty() ? text : endless(text + 1); }
+            }
+            """;
+
+    private static final String KEYED = "BankClient.of(raw.withIdempotencyKey(%s)).charge(null);";
+    private static final String SAVE = "var row = rows.save(new OrderRow(0, cents)); ";
     private static final String INSERT = "var row = orders.insert(new OrderRow(0, cents)); ";
     private static final String CHARGE = "var paid = bank.charge(new Charge(\"o\", cents)); ";
 
@@ -93,11 +112,18 @@ class CallsOfAttemptsTest {
                                 + " 1)).id()); "
                                 + charge("\"o\"", "id"),
                         "for (var row : orders.insertAll(List.of())) " + charge("\"\"", "row.id()"),
+                        charge("Helpers.nextId()", "cents"),
+                        charge("Helpers.text(Instant.now())", "cents"),
+                        charge("Helpers.Draft.create(cents).label()", "cents"),
+                        SAVE + charge("\"o\" + row.id()", "cents"),
+                        INSERT + "cashier.take(\"o\" + row.id(), cents);",
+                        KEYED.formatted("newId()"),
+                        INSERT + KEYED.formatted("\"order-\" + row.id()"),
                         "cashier.take();");
 
         assertThat(compile("0.8.0", "place", wrong))
                 .hasSize(wrong.size())
-                .allMatch(it -> it.matches("ERROR .* of line \\d+, which differs in each .*"))
+                .allMatch(it -> it.matches("ERROR .* of \\w+.java:\\d+, which differs in each .*"))
                 .anyMatch(it -> it.contains("Cashier.java") && it.contains("UUID.randomUUID()"));
         assertThat(compile("0.7.0", "place", wrong))
                 .hasSize(wrong.size())
@@ -120,8 +146,11 @@ class CallsOfAttemptsTest {
                                         "\"\" + all.size()",
                                         "all.stream().mapToLong(OrderRow::cents).findFirst().orElse(0)"),
                         "bank.keyed(\"k\", new Charge(newId(), 1));",
-                        "BankClient.of(raw.withIdempotencyKey(newId())).charge(new"
-                                + " Charge(newId(), 1));",
+                        KEYED.formatted("\"order-\" + Inbox.currentId()"),
+                        "Helpers.text(Instant.now()); " + charge("Helpers.text(cents)", "cents"),
+                        charge("Helpers.endless(\"o\")", "Helpers.Draft.create(cents).cents()"),
+                        SAVE + "cashier.take(\"o\", row.cents());",
+                        "database.afterCommit(() -> cashier.take(newId(), 1));",
                         "database.afterCommit(() -> cashier.take());");
 
         assertThat(compile("0.8.0", "place", right)).isEmpty();
@@ -150,7 +179,11 @@ class CallsOfAttemptsTest {
                         "try { "
                                 + CHARGE
                                 + "reserve(); } catch (Fault f) { giveBack(1); throw f; }",
-                        "try { " + CHARGE + "} catch (Unknown f) { client.refund(1); throw f; }");
+                        "try { " + CHARGE + "} catch (Unknown f) { client.refund(1); throw f; }",
+                        "cashier.take(\"o\", 1); if (!reserve()) { cashier.giveBack(); throw new"
+                                + " Error(); }",
+                        "var done = false; try { done = reserve(); } finally { if (!done)"
+                                + " bank.refund(1); }");
 
         assertThat(compile("0.8.0", "place", wrong))
                 .hasSize(wrong.size())
@@ -168,9 +201,9 @@ class CallsOfAttemptsTest {
                         CHARGE + "if (!paid.approved()) " + refund,
                         CHARGE + "if (!reserve()) { bank.refund(1); return; }",
                         CHARGE + "if (!reserve()) { bank.getBalance(); throw new Error(); }",
-                        "var own = BankClient.of(raw.withIdempotencyKey(newId()));"
-                                + " own.charge(null); if (!reserve()) "
-                                + refund);
+                        CHARGE + "if (!reserve()) { bank.charge(null); throw new Error(); }",
+                        CHARGE + "try { reserve(); } finally { bank.refund(1); }",
+                        "try { cashier.take(\"o\", 1); } catch (Fault declined) " + refund);
 
         for (var each : right) {
             assertThat(compile("0.8.0", "place", List.of(each))).as(each).isEmpty();
@@ -181,7 +214,7 @@ class CallsOfAttemptsTest {
     void anIdempotentMethodNeedsOnceOrAKey() {
         assertThat(compile("0.8.0", "pay", List.of(CHARGE, "cashier.take();")))
                 .hasSize(2)
-                .allMatch(it -> it.matches("ERROR .* give that method @Once.*"));
+                .allMatch(it -> it.matches("ERROR .* Till.pay, .* give that method @Once.*"));
         assertThat(compile("0.8.0", "payOnce", List.of(CHARGE))).isEmpty();
         assertThat(
                         compile(
@@ -194,6 +227,16 @@ class CallsOfAttemptsTest {
                 .isEmpty();
     }
 
+    @Test
+    void aJobNeedsAKey() {
+        var job = "io.doudou.job.Job.of(\"bill\", null, () -> { %s });";
+        var calls = List.of(CHARGE, "cashier.take();", KEYED.formatted("\"invoice-17\""));
+
+        assertThat(compile("0.8.0", "plain", calls.stream().map(job::formatted).toList()))
+                .hasSize(2)
+                .allMatch(it -> it.matches("ERROR .* a job makes this call.*"));
+    }
+
     private static String charge(String order, String cents) {
         return "bank.charge(new Charge(" + order + ", " + cents + "));";
     }
@@ -203,7 +246,7 @@ class CallsOfAttemptsTest {
                 .problems();
     }
 
-    /** The class that is called comes first, so its code is gone when javac shows its caller. */
+    /** One class that is called comes before its caller, and one after it. */
     private static Map<String, String> files(String method, List<String> blocks) {
         var body = blocks.stream().map(it -> "{ " + it + " }").collect(Collectors.joining("\n"));
         var files = new LinkedHashMap<String, String>();
@@ -211,6 +254,7 @@ class CallsOfAttemptsTest {
         files.put("shop.Till", TILL.formatted(method, body));
         files.putAll(Map.of("shop.Bank", BANK, "shop.Shop", SHOP, "shop.OrderRow", ROW));
         files.put("shop.Events", EVENTS);
+        files.put("shop.Helpers", HELPERS);
         return files;
     }
 }

@@ -21,7 +21,9 @@ class TenantCachesTest {
                 NoteDao notes; CountryDao countries; Store store; io.doudou.data.Database database;
                 final Map<Object, Object> kept = new HashMap<>();
                 final com.github.benmanes.caffeine.cache.Cache<Object, Object> cache = Caffeine.newBuilder().build();
-                List<Note> all;
+                List<Note> all; Shelf shelf;
+                final java.util.concurrent.atomic.AtomicReference<Object> one = null;
+                @SuppressWarnings("doudou") final Map<Object, Object> checked = new HashMap<>();
                 record Key(Optional<Tenant> tenant, long id) {}
                 static class Report { final Map<Object, Object> seen = new HashMap<>(); }
                 private Object load(long id) { return notes.get(id).orElseThrow().text(); }
@@ -40,13 +42,16 @@ class TenantCachesTest {
                     "var row = notes.get(id).orElseThrow(); kept.put(row.id(), row);",
                     "cache.put(id, database.jooq().selectFrom(NoteTable.NOTE).fetch());",
                     "Caffeine.newBuilder().<Long, Object>build(notes::get);",
+                    "if (one.get() == null) { one.set(notes.selectAll()); }",
+                    "if (all.isEmpty()) { all.addAll(notes.selectAll()); }",
+                    "if (shelf.count < 0) { shelf.count = notes.countAll(); }",
                     "if (all == null) { all = notes.selectAll(); }");
 
     @Test
     void aKeyWithoutTheTenantIsAnError() {
         assertThat(compile("0.8.0", WRONG))
                 .hasSize(WRONG.size())
-                .allMatch(it -> it.matches("ERROR Desk.java.* gives it to all others.*"));
+                .allMatch(it -> it.matches("ERROR Desk.java.* may give it to all others.*"));
     }
 
     @Test
@@ -69,6 +74,9 @@ class TenantCachesTest {
                         "Caffeine.newBuilder().<Key, Object>build(key ->"
                                 + " key.tenant().orElseThrow().call(() -> load(key.id())));",
                         "var seen = new HashMap<Long, Object>(); seen.put(id, load(id));",
+                        "kept.put(UUID.randomUUID(), load(id));",
+                        "kept.put(Shelf.keyOf(id), load(id));",
+                        "checked.put(id, load(id));",
                         "new Report().seen.put(id, load(id));",
                         "if (notes == null) { notes = NoteDao.of(database); }");
 
@@ -88,6 +96,10 @@ class TenantCachesTest {
         files.put(
                 "desk.Country",
                 "@Table @Shared public record Country(@Id long id, String name) {}");
+        files.put(
+                "desk.Shelf",
+                "class Shelf { long count; static String keyOf(long id) { return"
+                        + " io.doudou.call.Tenant.current().id() + id; } }");
         files.put("desk.Store", "interface Store { long count(); }");
         files.put(
                 "desk.NoteStore",

@@ -36,6 +36,7 @@ class PagesOfAllTenantsTest {
                         codes().orderBy(METER.CODE).seek("m1").limit(1),
                         codes().orderBy(METER.CODE.desc()).seek("m2").limit(1),
                         codes().orderBy(METER.PRICE, METER.CODE).seek(3, "m1").limit(1),
+                        codes().where(METER.CODE.gt("m1")).orderBy(METER.CODE, METER.ORG).limit(1),
                         codes().where(METER.CODE.gt("m1")).orderBy(METER.CODE).limit(1))) {
             assertThatThrownBy(() -> ofAll(page)).hasMessageContaining(PROBLEM);
             assertThat(Tenant.of("a").call(() -> page.fetch())).hasSize(1);
@@ -48,6 +49,8 @@ class PagesOfAllTenantsTest {
         var ofA = codes().where(METER.ORG.eq("a"));
 
         assertThat(ofAll(codes().orderBy(METER.CODE, METER.ORG).seek("m1", "a").limit(2)))
+                .containsExactly("m1", "m2");
+        assertThat(ofAll(codes().orderBy(METER.CODE, METER.ORG.desc()).seek("m1", "b").limit(2)))
                 .containsExactly("m1", "m2");
         assertThat(ofAll(ofA.orderBy(METER.CODE).seek("m1").limit(9))).containsExactly("m2");
         assertThat(ofAll(codes().where(METER.CODE.gt("m1")).orderBy(METER.CODE))).hasSize(2);

@@ -50,6 +50,16 @@ record CallKey(String given, Consumer<String> beforeRandom) {
 
     /** Sends a request. If it lacks its key, that follows from the work around it, or is random. */
     NodeResponse send(String service, Outgoing request, Call call, Supplier<NodeResponse> sending) {
+        var response = sendWithKey(service, request, call, sending);
+        if (!request.method().equals("GET") && !request.method().equals("HEAD")) {
+            OnceScope.current()
+                    .ifPresent(it -> it.noteWrite(service, request.name(), call.isOnce()));
+        }
+        return response;
+    }
+
+    private NodeResponse sendWithKey(
+            String service, Outgoing request, Call call, Supplier<NodeResponse> sending) {
         if ((request.idempotent() && !call.isOnce())
                 || request.headers().get(IdempotencyKey.HEADER) != null) {
             return sending.get();

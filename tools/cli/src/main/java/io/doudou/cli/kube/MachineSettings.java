@@ -177,8 +177,16 @@ public final class MachineSettings {
         return program.has(PodSettings.MANAGE_PASS) || program.has(PodSettings.MANAGE_ROLE);
     }
 
-    /** Whether a program declares this setting of its own, and none has a value for it. */
+    /**
+     * Whether a program declares this setting of its own, and none has a value for it; or whether
+     * this is the URL of a database, and a program that needs one has none.
+     */
     public boolean lacksDeclared(String name) {
+        if (name.matches("(\\w+__)?" + PodSettings.DATABASE)) {
+            return programs.values().stream()
+                    .filter(it -> it.settings().declared().contains(PodSettings.DATABASE))
+                    .anyMatch(it -> !it.has(PodSettings.DATABASE) && !it.has("GDD_DB_HOST"));
+        }
         return !name.startsWith("GDD_")
                 && programs.values().stream()
                         .anyMatch(it -> it.settings().declared().contains(name))

@@ -17,10 +17,10 @@ import io.doudou.release.StricterRule;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
- * Generates the check that a body has the id of its path. Only the last variable of a path counts,
- * because a body may move its row to another parent. A name, unlike an id, may change too.
+ * Generates the check that a body has the id of its path. A name, unlike an id, may change.
  *
  * @param locals gives the variable of a parameter
  */
@@ -31,37 +31,63 @@ record PathIdCode(Service service, FlatValues flat, Function<Parameter, String> 
 
     CodeBlock of(Method method) {
         var code = CodeBlock.builder();
-        var id = lastId(method);
         for (var body : method.parameters()) {
-            if (id.isPresent()
-                    && body.place() == Place.BODY
+            if (body.place() == Place.BODY
                     && body.use().value().type() instanceof Type.RecordRef type) {
-                componentFor(id.get(), method, service.record(type))
-                        .ifPresent(it -> code.add(check(id.get(), body, it)));
+                for (var id : method.parameters()) {
+                    if (id.place() == Place.PATH && id.name().matches("id|.*[a-z]I[dD]")) {
+                        componentFor(id, method, service.record(type))
+                                .ifPresent(it -> code.add(check(method, id, body, it)));
+                    }
+                }
             }
         }
         return code.build();
     }
 
-    private static Optional<Parameter> lastId(Method method) {
-        var last = method.path().substring(Math.max(0, method.path().lastIndexOf('{')));
-        return method.parameters().stream()
-                .filter(it -> it.place() == Place.PATH && it.name().matches("id|.*[a-z]I[dD]"))
-                .filter(it -> last.startsWith("{" + it.wireName() + "}"))
-                .findFirst();
+    private static Optional<Component> componentFor(
+            Parameter id, Method method, Declaration.RecordType body) {
+        var collection = collectionOf(id, method);
+        var ofSameName =
+                id.name().equals("id")
+                        ? body.components().stream()
+                                .filter(it -> isIdOf(collection, it.name()))
+                                .findFirst()
+                        : named(body, id.name());
+        var own = named(body, "id").filter(_ -> isIdOfBody(id, method, body));
+        return (id.name().equals("id") ? own.or(() -> ofSameName) : ofSameName.or(() -> own))
+                .filter(it -> !body.foreign().readOnly().contains(it.name()))
+                .filter(it -> haveOneType(id.use(), it.use()));
     }
 
     /** In {@code POST /orders/{id}/items}, the body's {@code id} is that of an item. */
-    private static Optional<Component> componentFor(
-            Parameter id, Method method, Declaration.RecordType body) {
-        boolean isOfBody =
-                method.path().endsWith("}")
-                        && (method.verb() == Verb.PUT || method.verb() == Verb.PATCH);
-        return named(body, id.name())
-                .filter(_ -> isOfBody || !id.name().equals("id"))
-                .or(() -> named(body, "id").filter(_ -> isOfBody))
-                .filter(it -> !body.foreign().readOnly().contains(it.name()))
-                .filter(it -> haveOneType(id.use(), it.use()));
+    private static boolean isIdOfBody(Parameter id, Method method, Declaration.RecordType body) {
+        var collection = collectionOf(id, method);
+        boolean isUpdate =
+                method.verb() == Verb.PUT
+                        || method.verb() == Verb.PATCH
+                        || isIdOf(collection, body.name() + "Id");
+        return isUpdate
+                && method.path().endsWith("{" + id.wireName() + "}")
+                && (id.name().equals("id")
+                        || id.name().equalsIgnoreCase(body.name() + "Id")
+                        || isIdOf(collection, id.name()));
+    }
+
+    /** The segment before a variable. */
+    private static String collectionOf(Parameter id, Method method) {
+        int end = Math.max(0, method.path().indexOf("/{" + id.wireName() + "}"));
+        return method.path().substring(method.path().lastIndexOf('/', end - 1) + 1, end);
+    }
+
+    /** As {@code lineItemId} is of {@code line-items}. */
+    private static boolean isIdOf(String collection, String name) {
+        if (!name.matches(".+I[dD]")) {
+            return false;
+        }
+        var thing = name.substring(0, name.length() - 2);
+        return Stream.of(thing, thing + "s", thing + "es", thing.replaceAll("y$", "ies"))
+                .anyMatch(collection.replaceAll("[-_]", "")::equalsIgnoreCase);
     }
 
     private static Optional<Component> named(Declaration.RecordType record, String name) {
@@ -76,14 +102,15 @@ record PathIdCode(Service service, FlatValues flat, Function<Parameter, String> 
                 && ofPath.wrappers().equals(ofBody.wrappers());
     }
 
-    private CodeBlock check(Parameter id, Parameter body, Component component) {
+    private CodeBlock check(Method method, Parameter id, Parameter body, Component component) {
         var local = locals.apply(body);
         var value =
                 FlatValues.fromJava(
                         component.use(), CodeBlock.of("$L.$L()", local, component.name()));
         return CodeBlock.builder()
                 .addStatement(
-                        "input.checkPathId($S, $L, $L, $L, $L)",
+                        "input.checkPathId($S, $S, $L, $L, $L, $L)",
+                        method.verb() + " " + method.path(),
                         component.wireName(),
                         flat.scalar(id.use()),
                         locals.apply(id),
