@@ -2,6 +2,7 @@ package io.doudou.data;
 
 import io.doudou.data.KeyUse.Kind;
 
+import org.jooq.Param;
 import org.jooq.QueryPart;
 import org.jooq.Select;
 import org.jooq.SortField;
@@ -86,7 +87,20 @@ record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
                         .allMatch(it -> it.operands().size() <= compared.size())) {
             uses.removeIf(isEarlier.and(it -> it.operands().size() < compared.size()));
             addAll(Kind.SEEK, visit, compared);
+            var seek = uses.getLast();
+            if (seek.keys().stream().anyMatch(it -> it.decidesTenant(tables))) {
+                uses.removeIf(it -> isStepOf(seek, it));
+            }
         }
+    }
+
+    /** An order with both directions becomes {@code a > ? or (a = ? and b < ?)}. */
+    private static boolean isStepOf(KeyUse seek, KeyUse use) {
+        return use.kind() == Kind.EQUAL
+                && !use.branches().isEmpty()
+                && use.holdsFor(seek)
+                && use.operands().getLast() instanceof Param
+                && seek.operands().contains(use.operands().getFirst());
     }
 
     private static List<QueryPart> orderOfPage(Select<?> query) {

@@ -130,7 +130,7 @@ class OneProcessShippingTest {
                 .contains("the files lack STOCK_SUPPLIER, which", "ships with the text ${...}")
                 .doesNotContain("secret-of");
         var database = Map.of("GDD_ENV", "staging", "GDD_DB_URL", "jdbc:postgresql://db/stock");
-        assertThat(depot.run(database, "svc settings").output()).contains("lack GDD_DB_URL, which");
+        assertThat(depot.run(database, "svc settings").output()).doesNotContain("lack GDD_DB_URL");
     }
 
     @Test

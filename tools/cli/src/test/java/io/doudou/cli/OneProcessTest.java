@@ -162,6 +162,15 @@ class OneProcessTest {
     }
 
     @Test
+    void aDatabaseThatOnlyTheShellKnowsIsNamed() {
+        var shell = Map.of("GDD_ENV", "prod", "STOCK__GDD_DB_URL", "jdbc:postgresql://db/stock");
+
+        assertThat(office.project().run(shell, "svc settings --one-process").output())
+                .contains("the files lack STOCK__GDD_DB_URL, which")
+                .doesNotContain("db/stock");
+    }
+
+    @Test
     void onlyAMisspeltSettingOfOneServiceIsNamed() throws IOException {
         assertThat(failure(Map.of("STOCK__GDD_RATE_CALLER", "often", "STOCK__GDD_DB_ULR", "x")))
                 .contains("GDD_DB_ULR is not a setting; did you mean GDD_DB_URL?")

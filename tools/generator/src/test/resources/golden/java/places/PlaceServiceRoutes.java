@@ -97,7 +97,7 @@ public final class PlaceServiceRoutes {
         var force = input.query("force").required(Scalar.BOOLEAN);
         var tags = input.query("tags").list(Scalar.STRING);
         input.throwIfInvalid();
-        input.checkPathId("id", Scalar.UUID, id, user.id(), false);
+        input.checkPathId("PUT /users/{id}", "id", Scalar.UUID, id, user.id(), false);
         service.replace(id, user, force, tags);
         return Response.noContent();
     }
@@ -108,7 +108,7 @@ public final class PlaceServiceRoutes {
         var user = input.body("user", PlaceServiceJson.USER);
         var trace = input.header("X-Trace").optional(Scalar.STRING);
         input.throwIfInvalid();
-        input.checkPathId("id", Scalar.UUID, id, user.id(), false);
+        input.checkPathId("PATCH /users/{id}", "id", Scalar.UUID, id, user.id(), false);
         service.change(id, user, Optional.ofNullable(trace));
         return Response.noContent();
     }

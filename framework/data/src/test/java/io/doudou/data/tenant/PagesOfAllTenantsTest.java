@@ -36,6 +36,7 @@ class PagesOfAllTenantsTest {
                         codes().orderBy(METER.CODE).seek("m1").limit(1),
                         codes().orderBy(METER.CODE.desc()).seek("m2").limit(1),
                         codes().orderBy(METER.PRICE, METER.CODE).seek(3, "m1").limit(1),
+                        codes().orderBy(METER.CODE, METER.PRICE.desc()).seek("m1", 4).limit(1),
                         codes().where(METER.CODE.gt("m1")).orderBy(METER.CODE, METER.ORG).limit(1),
                         codes().where(METER.CODE.gt("m1")).orderBy(METER.CODE).limit(1))) {
             assertThatThrownBy(() -> ofAll(page)).hasMessageContaining(PROBLEM);
@@ -52,6 +53,8 @@ class PagesOfAllTenantsTest {
                 .containsExactly("m1", "m2");
         assertThat(ofAll(codes().orderBy(METER.CODE, METER.ORG.desc()).seek("m1", "b").limit(2)))
                 .containsExactly("m1", "m2");
+        var byPrice = codes().orderBy(METER.PRICE.desc(), METER.CODE, METER.ORG);
+        assertThat(ofAll(byPrice.seek(3, "m1", "a").limit(2))).containsExactly("m1", "m2");
         assertThat(ofAll(ofA.orderBy(METER.CODE).seek("m1").limit(9))).containsExactly("m2");
         assertThat(ofAll(codes().where(METER.CODE.gt("m1")).orderBy(METER.CODE))).hasSize(2);
         assertThat(ofAll(codes().where(METER.PRICE.gt(1)).orderBy(METER.CODE).limit(3))).hasSize(3);
