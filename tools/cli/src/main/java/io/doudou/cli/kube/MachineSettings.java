@@ -184,7 +184,7 @@ public final class MachineSettings {
     public boolean lacksDeclared(String name) {
         if (name.matches("(\\w+__)?" + PodSettings.DATABASE)) {
             return programs.values().stream()
-                    .filter(it -> it.settings().declared().contains(PodSettings.DATABASE))
+                    .filter(it -> it.built().project().usesDatabase())
                     .anyMatch(it -> !it.has(PodSettings.DATABASE) && !it.has("GDD_DB_HOST"));
         }
         return !name.startsWith("GDD_")
