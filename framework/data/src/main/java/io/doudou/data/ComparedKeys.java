@@ -15,7 +15,6 @@ import org.jooq.impl.QOM;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -39,6 +38,7 @@ record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
         return uses.stream()
                 .filter(use -> among.test(use.kind()))
                 .filter(use -> use.keys().stream().anyMatch(TenantKey::isAmbiguous))
+                .filter(use -> !isRange(use) && !isStepOfSeek(use))
                 .filter(use -> !new TenantTies(tables, use, uses).isOfOneTenant())
                 .flatMap(use -> use.keys().stream())
                 .filter(TenantKey::isAmbiguous)
@@ -72,35 +72,39 @@ record ComparedKeys(TenantTables tables, List<KeyUse> uses) {
         }
     }
 
-    /**
-     * A page that continues after a key skips the other rows with that key. Its order counts up to
-     * the last column that the query compares.
-     */
+    /** A page continues after those columns of its order that the query compares. */
     private void addSeek(VisitContext visit, Predicate<QueryPart> isCompared) {
         var order = queryAround(visit).map(ComparedKeys::orderOfPage).orElse(List.of());
-        var compared = order.reversed().stream().dropWhile(isCompared.negate()).toList();
-        Predicate<KeyUse> isEarlier =
-                it -> it.kind() == Kind.SEEK && new HashSet<>(order).containsAll(it.operands());
-        if (!compared.isEmpty()
-                && uses.stream()
-                        .filter(isEarlier)
-                        .allMatch(it -> it.operands().size() <= compared.size())) {
-            uses.removeIf(isEarlier.and(it -> it.operands().size() < compared.size()));
-            addAll(Kind.SEEK, visit, compared);
-            var seek = uses.getLast();
-            if (seek.keys().stream().anyMatch(it -> it.decidesTenant(tables))) {
-                uses.removeIf(it -> isStepOf(seek, it));
-            }
+        var compared = new ArrayList<>(order.stream().filter(isCompared).toList());
+        if (compared.isEmpty()) {
+            return;
         }
+        var all = KeyUse.of(Kind.SEEK, visit.queryParts(), order.toArray(QueryPart[]::new));
+        Predicate<KeyUse> isEarlier =
+                it -> it.kind() == Kind.SEEK && all.operands().containsAll(it.operands());
+        uses.stream().filter(isEarlier).forEach(it -> compared.addAll(it.operands()));
+        uses.removeIf(isEarlier);
+        addAll(Kind.SEEK, visit, compared);
     }
 
-    /** An order with both directions becomes {@code a > ? or (a = ? and b < ?)}. */
-    private static boolean isStepOf(KeyUse seek, KeyUse use) {
+    /**
+     * Whether it belongs to {@code a > ? or (a = ? and b > ?)}, where b tells the tenants apart.
+     */
+    private boolean isStepOfSeek(KeyUse use) {
         return use.kind() == Kind.EQUAL
                 && !use.branches().isEmpty()
-                && use.holdsFor(seek)
                 && use.operands().getLast() instanceof Param
-                && seek.operands().contains(use.operands().getFirst());
+                && uses.stream()
+                        .filter(it -> it.kind() == Kind.SEEK)
+                        .filter(it -> it.operands().contains(use.operands().getFirst()))
+                        .flatMap(it -> it.keys().stream())
+                        .anyMatch(it -> it.decidesTenant(tables));
+    }
+
+    /** Less than a whole key makes no page in one tenant either, so it only limits a range. */
+    private static boolean isRange(KeyUse use) {
+        return use.kind() == Kind.SEEK
+                && use.keys().stream().noneMatch(it -> it.namesOneRowWith(use.keys()));
     }
 
     private static List<QueryPart> orderOfPage(Select<?> query) {

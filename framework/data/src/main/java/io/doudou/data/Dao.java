@@ -389,7 +389,7 @@ public abstract class Dao<R, K> {
      *     services respond with 400
      */
     public final PageOf<R> page(Condition where, Page page, OrderField<?>... order) {
-        return byCondition().pages().page(checked(where), page, order);
+        return byCondition().pages().page(checked(where, order), page, order);
     }
 
     /**
@@ -405,7 +405,7 @@ public abstract class Dao<R, K> {
 
     /** As {@link #page}, but returns up to {@code limit} rows after the first {@code offset}. */
     public final List<R> slice(Condition where, int limit, long offset, OrderField<?>... order) {
-        return byCondition().pages().slice(checked(where), limit, offset, order);
+        return byCondition().pages().slice(checked(where, order), limit, offset, order);
     }
 
     /**
@@ -426,6 +426,12 @@ public abstract class Dao<R, K> {
 
     private Condition checked(Condition where) {
         return sql.tenant() == null ? where : new KeysOfAllTenants(statements).checked(where);
+    }
+
+    private Condition checked(Condition where, OrderField<?>[] order) {
+        return sql.tenant() == null
+                ? where
+                : new KeysOfAllTenants(statements).checked(where, order);
     }
 
     private ByCondition<R> byCondition() {

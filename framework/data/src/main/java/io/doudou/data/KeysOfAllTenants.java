@@ -5,10 +5,12 @@ import io.doudou.data.KeyUse.Kind;
 
 import org.jooq.Condition;
 import org.jooq.Field;
+import org.jooq.OrderField;
 import org.jooq.Query;
 import org.jooq.QueryPart;
 import org.jooq.VisitContext;
 import org.jooq.VisitListener;
+import org.jooq.impl.DSL;
 
 /**
  * Refuses work in {@link Tenant#ALL} that finds rows by a key which each tenant has for itself,
@@ -30,6 +32,14 @@ record KeysOfAllTenants(Statements statements) implements VisitListener {
     /** Checks the filter of a DAO's statement, and returns it. */
     Condition checked(Condition where) {
         check(where);
+        return where;
+    }
+
+    /** The same for a page, whose filter may continue after the last row of another. */
+    Condition checked(Condition where, OrderField<?>[] order) {
+        if (applies()) {
+            check(DSL.selectOne().where(where).orderBy(order).limit(1));
+        }
         return where;
     }
 
@@ -59,7 +69,7 @@ record KeysOfAllTenants(Statements statements) implements VisitListener {
                 .connections()
                 .tenants()
                 .refuseMixedPage(
-                        "%s.%s is unique only within a tenant, so in Tenant.ALL the next page would skip the rows of others: add the tenant's column to orderBy and seek"
+                        "%s.%s is unique only within a tenant, so in Tenant.ALL the next page would skip the rows of others: use the DAO's pageAfter, or add the tenant's column to both orderBy and seek; if this is only a range, write it with ge or le"
                                 .formatted(
                                         key.table().unaliased().getName(), key.field().getName()));
     }

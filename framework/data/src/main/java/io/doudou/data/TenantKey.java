@@ -4,7 +4,11 @@ import org.jooq.Field;
 import org.jooq.Key;
 import org.jooq.TableField;
 
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** A column of a table with tenants, and what its value says of a row's tenant. */
 record TenantKey(RecordTable<?> table, Field<?> field) {
@@ -30,6 +34,22 @@ record TenantKey(RecordTable<?> table, Field<?> field) {
                 || table.getReferences().stream()
                         .filter(this::isWholeOf)
                         .anyMatch(it -> tables.hasTenants(it.getKey().getTable().getName()));
+    }
+
+    /** Whether its table has a key whose columns, apart from the tenant's, are among these. */
+    boolean namesOneRowWith(List<TenantKey> columns) {
+        var names =
+                columns.stream()
+                        .filter(it -> it.table.getName().equals(table.getName()))
+                        .map(it -> it.field.getName())
+                        .collect(Collectors.toCollection(HashSet::new));
+        names.add(Objects.requireNonNull(table.tenant()).column().name());
+        return table.getKeys().stream()
+                .anyMatch(
+                        it ->
+                                it.getFields().stream()
+                                        .map(Field::getName)
+                                        .allMatch(names::contains));
     }
 
     boolean isTenant() {

@@ -30,12 +30,18 @@ final class PathIds {
         }
         if (refuses) {
             problems.add(name, RULE);
-        } else if (WARNED.isDue(List.of(route, name))) {
+        }
+        if (WARNED.isDue(List.of(route, name))) {
             System.getLogger(Input.class.getName())
                     .log(
                             Level.WARNING,
-                            "at %s, the member %s of a body is not the id in the path, so the method may write another row than it has checked: if they mean different things, rename the path's variable (a 400 from doudou.defaults 0.8.0 on)"
-                                    .formatted(route, name));
+                            "at %s, the member %s of a body is not the id in the path, so the method may write another row than it has checked: if they mean different things, rename the path's variable (%s)"
+                                    .formatted(
+                                            route,
+                                            name,
+                                            refuses
+                                                    ? "it gets 400"
+                                                    : "a 400 from doudou.defaults 0.8.0 on"));
         }
     }
 }

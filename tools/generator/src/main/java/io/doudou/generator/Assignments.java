@@ -25,18 +25,26 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 import javax.lang.model.element.Element;
+import javax.lang.model.element.ElementKind;
 import javax.lang.model.element.ExecutableElement;
 import javax.lang.model.element.VariableElement;
 
 /** The values that the code of one class gives to its variables, parameters and results. */
 final class Assignments {
 
+    private static final Pattern COLLECTS =
+            Pattern.compile("java\\.(util\\.\\w+\\.(add|put)(All)?|lang\\.StringBuilder\\.append)");
+
     private final Trees trees;
 
     /** By variable, method or lambda. */
     private final Map<Object, List<TreePath>> values = new HashMap<>();
+
+    /** By local variable. */
+    private final Map<Element, List<TreePath>> contents = new HashMap<>();
 
     Assignments(Trees trees, TreePath type) {
         this.trees = trees;
@@ -49,6 +57,11 @@ final class Assignments {
      */
     List<TreePath> valuesOf(@Nullable Element element) {
         return values.getOrDefault(element, List.of());
+    }
+
+    /** What the code puts into the collection or the text of a local variable. */
+    List<TreePath> contentsOf(@Nullable Element variable) {
+        return contents.getOrDefault(variable, List.of());
     }
 
     List<TreePath> resultsOf(LambdaExpressionTree lambda) {
@@ -116,8 +129,21 @@ final class Assignments {
                     VariableElement parameter = parameters.get(Math.min(i, parameters.size() - 1));
                     add(parameter, call.getArguments().get(i));
                 }
+                if (!parameters.isEmpty()
+                        && COLLECTS.matcher(classOf(method) + "." + method.getSimpleName())
+                                .matches()) {
+                    addContent(getCurrentPath());
+                }
             }
             return super.visitMethodInvocation(call, null);
+        }
+
+        private void addContent(TreePath call) {
+            Paths.receiverOf(call)
+                    .map(trees::getElement)
+                    .filter(it -> it.getKind() == ElementKind.LOCAL_VARIABLE)
+                    .map(it -> contents.computeIfAbsent(it, _ -> new ArrayList<>()))
+                    .ifPresent(it -> it.add(Paths.argumentsOf(call).getLast()));
         }
 
         @Override

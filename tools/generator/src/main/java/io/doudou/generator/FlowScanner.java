@@ -1,10 +1,13 @@
 package io.doudou.generator;
 
+import com.sun.source.tree.AssignmentTree;
 import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
+import com.sun.source.tree.VariableTree;
 import com.sun.source.util.TreePath;
 
 import io.doudou.release.ReleaseNumber;
@@ -14,12 +17,16 @@ import org.jspecify.annotations.Nullable;
 
 import java.util.HashSet;
 import java.util.Set;
+import java.util.function.BiConsumer;
 
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.ExecutableElement;
 
 /** Visits the calls that a program has written, and knows where their values come from. */
 abstract class FlowScanner extends CallScanner {
+
+    private static final String WAIVER =
+            "; if this is right all the same, write @SuppressWarnings(\"doudou\") on the method";
 
     final Declarations declarations = new Declarations(environment);
 
@@ -57,6 +64,30 @@ abstract class FlowScanner extends CallScanner {
         if (reported.add(place.getLeaf())) {
             report(rule.binds(defaults), rule.since().toString(), problem, place);
         }
+    }
+
+    /** For a check that guesses. It asks now, because a later class may show the problem. */
+    final BiConsumer<String, TreePath> reportUnlessWaived(TreePath code) {
+        return isSuppressed(code)
+                ? (_, _) -> {}
+                : (problem, place) -> report(problem + WAIVER, place);
+    }
+
+    /** Whether a declaration around some code, or the field that it assigns, waives the checks. */
+    final boolean isSuppressed(TreePath code) {
+        for (var path = code; path != null; path = path.getParentPath()) {
+            var declared =
+                    switch (path.getLeaf()) {
+                        case ClassTree _, MethodTree _, VariableTree _ -> trees.getElement(path);
+                        case AssignmentTree it ->
+                                trees.getElement(new TreePath(path, it.getVariable()));
+                        default -> null;
+                    };
+            if (declared != null && UncheckedResults.isSuppressed(declared)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Whether the program may have written its body, and a call runs that directly. */

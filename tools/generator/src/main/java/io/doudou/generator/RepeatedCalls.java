@@ -3,6 +3,7 @@ package io.doudou.generator;
 import com.sun.source.tree.LambdaExpressionTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ReturnTree;
 import com.sun.source.tree.ThrowTree;
 import com.sun.source.tree.TryTree;
 import com.sun.source.util.TreePath;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import javax.annotation.processing.ProcessingEnvironment;
 import javax.lang.model.element.ExecutableElement;
@@ -33,13 +35,8 @@ final class RepeatedCalls extends FlowScanner {
 
     private static final String CHANGING_KEY =
             "this key has %s, which differs in each attempt, so a retry would repeat its calls:"
-                + " make it of values that stay the same, such as Inbox.currentId() or an id in the"
-                + " request or the event";
-
-    private static final String UNDONE =
-            "this call may undo an earlier call with @Once, and the method then throws; a retry"
-                    + " would get the stored result of the earlier call, which has lost its"
-                    + " effect: return a result instead of throwing";
+                + " make it of values that stay the same and tell this call from all others, such"
+                + " as the id of the order and the number of its line";
 
     private static final String OF_JOB =
             "a job makes this call, so its next run would repeat it with a new key after a failure:"
@@ -65,6 +62,8 @@ final class RepeatedCalls extends FlowScanner {
     private final Marks ofRetries = new Marks();
     private final Marks ofJobs = new Marks();
     private final UndoneCalls undone = new UndoneCalls(this, this::hasDerivedKey);
+    private final FailuresAfterUndo failures =
+            new FailuresAfterUndo(this, undone, ofAttempts, this::ownerOf);
     private final ProgramValues program = new ProgramValues();
     private ValueReader values = new ValueReader(this, program, this::ownerOf);
 
@@ -91,6 +90,7 @@ final class RepeatedCalls extends FlowScanner {
             for (var overridden : declarations.overriddenBy(method)) {
                 link(overridden, method);
                 program.addOverride(method, overridden);
+                failures.addOverride(method, overridden);
                 if (classOf(overridden).toString().equals(TASK_OF_JOB)) {
                     ofJobs.mark(method);
                 }
@@ -101,43 +101,54 @@ final class RepeatedCalls extends FlowScanner {
 
     @Override
     public @Nullable Void visitThrow(ThrowTree statement, @Nullable Void unused) {
-        undone.before(getCurrentPath(), reportingUndo());
+        failures.addThrow(getCurrentPath());
         return super.visitThrow(statement, null);
     }
 
     @Override
-    public @Nullable Void visitTry(TryTree statement, @Nullable Void unused) {
-        undone.inFinally(getCurrentPath(), reportingUndo());
-        return super.visitTry(statement, null);
+    public @Nullable Void visitReturn(ReturnTree statement, @Nullable Void unused) {
+        failures.addReturn(getCurrentPath());
+        return super.visitReturn(statement, null);
     }
 
-    private Consumer<TreePath> reportingUndo() {
-        var owner = ownerOf(getCurrentPath());
-        return undo -> ofAttempts.whenMarked(owner, () -> report(UNDONE, undo));
+    @Override
+    public @Nullable Void visitTry(TryTree statement, @Nullable Void unused) {
+        failures.addTry(getCurrentPath());
+        return super.visitTry(statement, null);
     }
 
     @Override
     void visitCall(TreePath call, ExecutableElement method) {
         var owner = ownerOf(call);
         undone.add(owner, call);
+        failures.addCall(call, method);
         if (hasDerivedKey(call)) {
             ofRetries.withOrigin(
                     owner, it -> report(problemOfRetried((ExecutableElement) it), call));
             ofJobs.whenMarked(owner, () -> report(OF_JOB, call));
-            checkArguments(call, ofAttempts, CHANGING);
+            checkArguments(call, ofAttempts, CHANGING, _ -> true);
         } else if (nameOf(call).equals(OWN_KEY)) {
-            List.of(ofAttempts, ofRetries).forEach(it -> checkArguments(call, it, CHANGING_KEY));
+            List.of(ofAttempts, ofRetries)
+                    .forEach(it -> checkArguments(call, it, CHANGING_KEY, _ -> true));
+            // A job's work may be that of a day, or of a row that it has committed.
+            checkArguments(call, ofJobs, CHANGING_KEY, it -> it.matches("the \\S*[rR]andom.*"));
         } else if (isOfProgram(method)) {
             link(owner, method);
             program.addCall(method, values.readCall(call));
         }
     }
 
-    private void checkArguments(TreePath call, Marks repeated, String problem) {
+    private void checkArguments(
+            TreePath call, Marks repeated, String problem, Predicate<String> isWrongSource) {
         var arguments = values.read(Paths.argumentsOf(call));
-        repeated.whenMarked(
-                ownerOf(call),
-                () -> Trail.search(arguments, repeated, it -> report(problem.formatted(it), call)));
+        var report = reportUnlessWaived(call);
+        Consumer<String> found =
+                source -> {
+                    if (isWrongSource.test(source)) {
+                        report.accept(problem.formatted(source), call);
+                    }
+                };
+        repeated.whenMarked(ownerOf(call), () -> Trail.search(arguments, repeated, found));
     }
 
     private static String problemOfRetried(ExecutableElement method) {

@@ -1,7 +1,6 @@
 package io.doudou.generator;
 
 import com.sun.source.tree.AssignmentTree;
-import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.IfTree;
 import com.sun.source.tree.MemberReferenceTree;
 import com.sun.source.tree.MemberSelectTree;
@@ -20,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 import javax.annotation.processing.ProcessingEnvironment;
@@ -48,7 +48,7 @@ final class TenantCaches extends FlowScanner {
 
     private static final Pattern STORES =
             Pattern.compile(
-                    "java\\.util\\.[\\w.]*Map\\.(put(IfAbsent)?|compute(IfAbsent)?|merge)|"
+                    "java\\.util\\.[\\w.]*Map\\.(put(IfAbsent)?|compute(IfAbsent)?)|"
                             + CACHE
                             + "cache\\.\\w*Cache\\.(get|put)");
 
@@ -63,7 +63,7 @@ final class TenantCaches extends FlowScanner {
 
     private static final Pattern READS_OF_DAO =
             Pattern.compile(
-                    "io\\.doudou\\.data\\.Dao\\.(get|lock|find|exists|select|stream|count|page|slice)\\w*");
+                    "io\\.doudou\\.data\\.Dao\\.(get|lock|insert|find|exists|select|stream|count|page|slice)\\w*");
 
     private static final Pattern READS_OF_JOOQ =
             Pattern.compile("org\\.jooq\\.\\w+\\.(from|selectFrom|\\w*[jJ]oin|fetch\\w*)");
@@ -87,7 +87,12 @@ final class TenantCaches extends FlowScanner {
     @Override
     public @Nullable Void visitMethod(MethodTree declaration, @Nullable Void unused) {
         if (trees.getElement(getCurrentPath()) instanceof ExecutableElement method) {
-            declarations.overriddenBy(method).forEach(it -> readers.link(method, it));
+            for (var overridden : declarations.overriddenBy(method)) {
+                readers.link(method, overridden);
+                if (isOfProgram(overridden)) {
+                    lasting.link(classOf(overridden), classOf(method));
+                }
+            }
         }
         return super.visitMethod(declaration, null);
     }
@@ -139,24 +144,18 @@ final class TenantCaches extends FlowScanner {
     }
 
     private void check(TreePath value, Runnable ifOfTenant) {
-        assignments().behind(value, this::isOfChosenTenant).forEach(it -> whenRead(it, ifOfTenant));
+        var parts =
+                behind(value)
+                        .map(trees::getElement)
+                        .distinct()
+                        .flatMap(it -> assignments().contentsOf(it).stream());
+        Stream.concat(Stream.of(value), parts)
+                .flatMap(this::behind)
+                .forEach(it -> whenRead(it, ifOfTenant));
     }
 
-    /** Looks at the declarations around the code, and at a field that it assigns. */
-    private boolean isSuppressed(TreePath code) {
-        for (var path = code; path != null; path = path.getParentPath()) {
-            var declared =
-                    switch (path.getLeaf()) {
-                        case ClassTree _, MethodTree _, VariableTree _ -> trees.getElement(path);
-                        case AssignmentTree it ->
-                                trees.getElement(new TreePath(path, it.getVariable()));
-                        default -> null;
-                    };
-            if (declared != null && UncheckedResults.isSuppressed(declared)) {
-                return true;
-            }
-        }
-        return false;
+    private Stream<TreePath> behind(TreePath value) {
+        return assignments().behind(value, this::isOfChosenTenant).stream();
     }
 
     /** Whether the requests of two tenants visibly may have the same key. */

@@ -61,8 +61,8 @@ final class UndoneCalls {
     }
 
     /** Reports the calls that undo another, in the block that this statement ends. */
-    void before(TreePath throwing, Consumer<TreePath> found) {
-        var block = throwing.getParentPath();
+    void before(TreePath exit, Consumer<TreePath> found) {
+        var block = exit.getParentPath();
         var branch = block.getParentPath();
         if (block.getLeaf() instanceof BlockTree
                 && (branch.getLeaf() instanceof CatchTree || branch.getLeaf() instanceof IfTree)) {

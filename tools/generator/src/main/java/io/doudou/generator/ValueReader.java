@@ -47,10 +47,13 @@ final class ValueReader {
     private static final Pattern CHANGES =
             Pattern.compile(
                     "java\\.(util\\.UUID\\.randomUUID|time\\.\\w+\\.now"
-                        + "|time\\.(Clock|InstantSource)\\.(instant|millis)"
-                        + "|lang\\.(System\\.(currentTimeMillis|nanoTime)|Math\\.random)"
-                        + "|[\\w.]*Random\\w*\\.next\\w*"
-                        + "|util\\.concurrent\\.atomic\\.\\w+\\.(incrementAndGet|getAndIncrement))");
+                            + "|time\\.(Clock|InstantSource)\\.(instant|millis)"
+                            + "|lang\\.(System\\.(currentTimeMillis|nanoTime)|Math\\.random)"
+                            + "|[\\w.]*Random\\w*\\.next\\w*)");
+
+    private static final Pattern COUNTS =
+            Pattern.compile(
+                    "java\\.util\\.concurrent\\.atomic\\.\\w+\\.(incrementAndGet|getAndIncrement)");
 
     private static final Pattern INSERTS =
             Pattern.compile("io\\.doudou\\.data\\.Dao\\.insert(All|IfAbsent)?");
@@ -159,7 +162,11 @@ final class ValueReader {
                 && method.getParameters().contains(variable)) {
             return program.parameterOf(method, method.getParameters().indexOf(variable));
         }
-        return anyOf(scanner.assignments().valuesOf(variable));
+        var assignments = scanner.assignments();
+        return Value.anyOf(
+                List.of(
+                        anyOf(assignments.valuesOf(variable)),
+                        anyOf(assignments.contentsOf(variable))));
     }
 
     private Value thisAt(TreePath code) {
@@ -175,8 +182,12 @@ final class ValueReader {
         var receiver =
                 method.getModifiers().contains(Modifier.STATIC) ? Value.UNKNOWN : call.receiver();
         var inputs = Stream.concat(Stream.of(receiver), call.arguments().stream()).toList();
-        if (CHANGES.matcher(name).matches()) {
+        if (CHANGES.matcher(name).matches()
+                || (COUNTS.matcher(name).matches() && isOfField(code))) {
             return source(code, "the " + name.replaceAll("^[a-z.]+", "") + "()");
+        } else if (scanner.declarations.sentBy(method).isPresent()) {
+            // An implementation in this compilation may be a fake, or have its results stored.
+            return Value.UNKNOWN;
         } else if (INSERTS.matcher(name).matches()) {
             return inserted(code, Value.anyOf(call.arguments()));
         } else if (isAccessor(method)) {
@@ -197,6 +208,14 @@ final class ValueReader {
         }
         return Value.anyOf(
                 List.of(program.resultOf(method, call), converted(code, method, receiver)));
+    }
+
+    /** A local counter starts anew in each attempt. */
+    private boolean isOfField(TreePath call) {
+        return Paths.receiverOf(call)
+                .map(scanner.trees::getElement)
+                .filter(it -> it.getKind().isField())
+                .isPresent();
     }
 
     private Value source(TreePath call, String what) {

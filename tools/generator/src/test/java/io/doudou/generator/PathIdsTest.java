@@ -48,8 +48,12 @@ class PathIdsTest {
                 @Put("/names/{name}") void rename(String name, User user);
                 @Post("/users/{id}/wishes") void wish(UUID id, Order order);
                 @Post("/users/{id}") void update(long id, User user);
+                record PetDto(long id) {}
+                @Post("/pets/{id}") void pet(long id, PetDto pet);
+                @Post("/people/{id}/edit") void edit(long id, User user);
                 @Put("/carts/{productId}") void line(long productId, User line);
                 @Put("/owners/{from}/orders/{id}") void give(UUID from, long id, Order order);
+                @Post("/users/{id}/following") void follow(UUID id, Order order);
                 @Put("/shown/{id}") void show(long id, Shown shown);
             }
             """;
@@ -76,6 +80,8 @@ class PathIdsTest {
                     PUT   | /users/<ada>/orders/1 | {'userId':'<bob>'}  | userId
                     POST  | /users/<ada>/wishes   | {'userId':'<bob>'}  | userId
                     POST  | /users/1              | {'id':2,'name':'a'} | id
+                    POST  | /people/1/edit        | {'id':2,'name':'a'} | id
+                    POST  | /pets/1               | {'id':2}            | id
                     """)
     void anotherIdIsRefused(String verb, String path, String body, String member) throws Exception {
         var response = send(shop, verb, path, body);
@@ -108,6 +114,16 @@ class PathIdsTest {
     void theSameIdNoIdAndThatOfAnotherThingAreServed(String verb, String path, String body)
             throws Exception {
         assertThat(send(shop, verb, path, body).statusCode()).isBetween(200, 204);
+    }
+
+    @Test
+    void theLogSaysHowToAllowAnotherId() throws Exception {
+        try (var log = new LogLines(Input.class)) {
+            var response = send(shop, "POST", "/users/<ada>/following", "{'userId':'<bob>'}");
+
+            assertThat(response.statusCode()).isEqualTo(400);
+            assertThat(log.with("/following")).singleElement().asString().contains("rename");
+        }
     }
 
     @Test

@@ -152,7 +152,7 @@ public final class OnceScope {
     /** Remembers a call that has succeeded, and may have changed the data of a service. */
     public synchronized void noteWrite(String service, String route, boolean isOnce) {
         var first = firstCalls.get(service);
-        if (first != null) {
+        if (first != null && !first.equals(route)) {
             warningsOfFailure.add(
                     "%s has failed after it had called %s and then %s of %s. If the second call undoes the first, a retry gets the first one's stored result without its effect: return a result instead of throwing"
                             .formatted(name, first, route, service));

@@ -59,6 +59,9 @@ class CallsOfAttemptsTest {
                 abstract long priceAt(Instant time);
                 private String newId() { return "o-" + UUID.randomUUID(); }
                 private void giveBack(long id) { bank.refund(id); }
+                private void fail() { throw new IllegalStateException(); }
+                final java.util.concurrent.atomic.AtomicLong numbers = null;
+                @SuppressWarnings("doudou") private void waived() { bank.charge(new Charge(newId(), 1)); if (!reserve()) { giveBack(1); fail(); } }
                 public void %s(long cents) {
             %s
                 }
@@ -72,6 +75,7 @@ class CallsOfAttemptsTest {
                 void take() { bank.charge(new Bank.Charge(UUID.randomUUID().toString(), 1)); }
                 void take(String order, long cents) { bank.charge(new Bank.Charge(order, cents)); }
                 void giveBack() { bank.refund(1); }
+                boolean sell(boolean left) { take("o", 1); if (!left) { giveBack(); return false; } return true; }
                 void listen() { EventsTopics.onPlaced(this::onPlaced); }
                 void onPlaced(Shop.Order order) { %s }
             }
@@ -86,6 +90,8 @@ class CallsOfAttemptsTest {
                     static Draft create(long price) { return new Draft(nextId(), price); }
                     String label() { return "o-" + code; }
                 }
+                static Optional<Boolean> sell(Cashier cashier) { return Optional.of(cashier.sell(true)); }
+                abstract static class Fake implements Bank { public Receipt charge(Charge it) { return new Receipt(System.nanoTime(), true); } }
                 static String nextId() { return UUID.randomUUID().toString(); }
                 static String text(Object value) { return value.toString(); }
                 static String endless(String text) { return text.isEmpty() ? text : endless(text + 1); }
@@ -118,6 +124,13 @@ class CallsOfAttemptsTest {
                         SAVE + charge("\"o\" + row.id()", "cents"),
                         INSERT + "cashier.take(\"o\" + row.id(), cents);",
                         KEYED.formatted("newId()"),
+                        charge("\"o\"", "numbers.incrementAndGet()"),
+                        "var all = new ArrayList<OrderRow>(); "
+                                + INSERT
+                                + "all.add(row); for (var it : all) "
+                                + charge("\"o\"", "it.id()"),
+                        "var text = new StringBuilder(); text.append(newId()); "
+                                + charge("text.toString()", "1"),
                         INSERT + KEYED.formatted("\"order-\" + row.id()"),
                         "cashier.take();");
 
@@ -146,6 +159,10 @@ class CallsOfAttemptsTest {
                                         "\"\" + all.size()",
                                         "all.stream().mapToLong(OrderRow::cents).findFirst().orElse(0)"),
                         "bank.keyed(\"k\", new Charge(newId(), 1));",
+                        CHARGE + charge("\"fee\"", "paid.id()"),
+                        "var n = new java.util.concurrent.atomic.AtomicLong(); "
+                                + charge("\"o\"", "n.incrementAndGet()"),
+                        "waived();",
                         KEYED.formatted("\"order-\" + Inbox.currentId()"),
                         "Helpers.text(Instant.now()); " + charge("Helpers.text(cents)", "cents"),
                         charge("Helpers.endless(\"o\")", "Helpers.Draft.create(cents).cents()"),
@@ -182,6 +199,12 @@ class CallsOfAttemptsTest {
                         "try { " + CHARGE + "} catch (Unknown f) { client.refund(1); throw f; }",
                         "cashier.take(\"o\", 1); if (!reserve()) { cashier.giveBack(); throw new"
                                 + " Error(); }",
+                        CHARGE + "if (!reserve()) { bank.refund(1); fail(); }",
+                        "if (!cashier.sell(true)) throw new Error();",
+                        "if (cents > 0) { if (cashier.sell(true)) return; throw new Error(); }",
+                        "Helpers.sell(cashier).orElseThrow();",
+                        "switch (String.valueOf(cashier.sell(true))) { case \"true\" -> {} default"
+                                + " -> throw new Error(); }",
                         "var done = false; try { done = reserve(); } finally { if (!done)"
                                 + " bank.refund(1); }");
 
@@ -202,6 +225,7 @@ class CallsOfAttemptsTest {
                         CHARGE + "if (!reserve()) { bank.refund(1); return; }",
                         CHARGE + "if (!reserve()) { bank.getBalance(); throw new Error(); }",
                         CHARGE + "if (!reserve()) { bank.charge(null); throw new Error(); }",
+                        "if (!cashier.sell(true)) return; if (!reserve()) throw new Error();",
                         CHARGE + "try { reserve(); } finally { bank.refund(1); }",
                         "try { cashier.take(\"o\", 1); } catch (Fault declined) " + refund);
 
@@ -235,6 +259,17 @@ class CallsOfAttemptsTest {
         assertThat(compile("0.8.0", "plain", calls.stream().map(job::formatted).toList()))
                 .hasSize(2)
                 .allMatch(it -> it.matches("ERROR .* a job makes this call.*"));
+    }
+
+    @Test
+    void theKeyOfAJobMayHaveTheDateButNoRandomNumber() {
+        var job = "io.doudou.job.Job.of(\"bill\", null, () -> { " + KEYED + " });";
+        var jobs = List.of(job.formatted("newId()"), job.formatted("\"rent-\" + YearMonth.now()"));
+
+        assertThat(compile("0.8.0", "plain", jobs))
+                .singleElement()
+                .asString()
+                .contains("this key has the UUID.randomUUID()");
     }
 
     private static String charge(String order, String cents) {

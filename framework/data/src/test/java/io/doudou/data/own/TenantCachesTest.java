@@ -42,6 +42,11 @@ class TenantCachesTest {
                     "var row = notes.get(id).orElseThrow(); kept.put(row.id(), row);",
                     "cache.put(id, database.jooq().selectFrom(NoteTable.NOTE).fetch());",
                     "Caffeine.newBuilder().<Long, Object>build(notes::get);",
+                    "var row = notes.insert(new Note(0, \"\", \"\")); kept.put(row.id(), row);",
+                    "var x = new ArrayList<>(); for (var it : notes.selectAll()) x.add(it.text());"
+                            + " kept.put(id, x);",
+                    "store = new Store() { Map<Long, Long> m = new HashMap<>(); public long count()"
+                            + " { return m.computeIfAbsent(1L, _ -> notes.countAll()); } };",
                     "if (one.get() == null) { one.set(notes.selectAll()); }",
                     "if (all.isEmpty()) { all.addAll(notes.selectAll()); }",
                     "if (shelf.count < 0) { shelf.count = notes.countAll(); }",
@@ -76,6 +81,7 @@ class TenantCachesTest {
                         "var seen = new HashMap<Long, Object>(); seen.put(id, load(id));",
                         "kept.put(UUID.randomUUID(), load(id));",
                         "kept.put(Shelf.keyOf(id), load(id));",
+                        "kept.merge(\"rows\", notes.selectAll().size(), (a, _) -> a);",
                         "checked.put(id, load(id));",
                         "new Report().seen.put(id, load(id));",
                         "if (notes == null) { notes = NoteDao.of(database); }");

@@ -1,5 +1,6 @@
 package io.doudou.data.tenant;
 
+import static io.doudou.data.tenant.BillTable.BILL;
 import static io.doudou.data.tenant.MeterTable.METER;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -9,6 +10,7 @@ import io.doudou.call.Tenant;
 import io.doudou.data.Database;
 import io.doudou.data.Databases;
 import io.doudou.data.Dialect;
+import io.doudou.data.Page;
 import io.doudou.data.schema.Tables;
 import io.doudou.testkit.LogLines;
 
@@ -37,6 +39,7 @@ class PagesOfAllTenantsTest {
                         codes().orderBy(METER.CODE.desc()).seek("m2").limit(1),
                         codes().orderBy(METER.PRICE, METER.CODE).seek(3, "m1").limit(1),
                         codes().orderBy(METER.CODE, METER.PRICE.desc()).seek("m1", 4).limit(1),
+                        codes().where(METER.CODE.gt("m1")).orderBy(METER.ORG, METER.CODE).limit(1),
                         codes().where(METER.CODE.gt("m1")).orderBy(METER.CODE, METER.ORG).limit(1),
                         codes().where(METER.CODE.gt("m1")).orderBy(METER.CODE).limit(1))) {
             assertThatThrownBy(() -> ofAll(page)).hasMessageContaining(PROBLEM);
@@ -53,11 +56,44 @@ class PagesOfAllTenantsTest {
                 .containsExactly("m1", "m2");
         assertThat(ofAll(codes().orderBy(METER.CODE, METER.ORG.desc()).seek("m1", "b").limit(2)))
                 .containsExactly("m1", "m2");
+        var nullsLast = codes().orderBy(METER.CODE.asc().nullsLast(), METER.ORG.asc());
+        assertThat(ofAll(nullsLast.seek("m1", "a").limit(2))).containsExactly("m1", "m2");
         var byPrice = codes().orderBy(METER.PRICE.desc(), METER.CODE, METER.ORG);
         assertThat(ofAll(byPrice.seek(3, "m1", "a").limit(2))).containsExactly("m1", "m2");
         assertThat(ofAll(ofA.orderBy(METER.CODE).seek("m1").limit(9))).containsExactly("m2");
         assertThat(ofAll(codes().where(METER.CODE.gt("m1")).orderBy(METER.CODE))).hasSize(2);
         assertThat(ofAll(codes().where(METER.PRICE.gt(1)).orderBy(METER.CODE).limit(3))).hasSize(3);
+    }
+
+    @Test
+    void theSameHoldsForThePagesOfADao() {
+        open("0.8.0");
+        var meters = MeterDao.of(database);
+        var after = METER.CODE.gt("m1");
+        var afterRow = after.or(METER.CODE.eq("m1").and(METER.ORG.gt("a")));
+
+        Tenant.ALL.run(
+                () -> {
+                    assertThatThrownBy(() -> meters.slice(after, 1, 0, METER.CODE))
+                            .hasMessageContaining(PROBLEM);
+                    assertThatThrownBy(() -> meters.page(after, Page.of(1, 1), METER.CODE))
+                            .hasMessageContaining(PROBLEM);
+                    assertThat(meters.slice(afterRow, 9, 0, METER.CODE, METER.ORG)).hasSize(3);
+                    assertThat(meters.slice(METER.CODE.ge("m2"), 9, 0, METER.CODE)).hasSize(2);
+                    assertThat(meters.pageAfter(after, "", 9, METER.CODE).items()).hasSize(2);
+                });
+    }
+
+    @Test
+    void aPartOfAKeyIsARange() {
+        open("0.8.0");
+        Tables.update(database, Tariff.class, Client.class, Meter.class, Bill.class);
+        var recent = database.jooq().selectFrom(BILL).where(BILL.TERM.gt(4));
+        var next = database.jooq().selectFrom(BILL).orderBy(BILL.TERM, BILL.METER).seek(4, "m1");
+
+        assertThat(Tenant.ALL.call(() -> recent.orderBy(BILL.TERM).limit(5).fetch())).isEmpty();
+        assertThatThrownBy(() -> Tenant.ALL.call(() -> next.limit(5).fetch()))
+                .hasMessageContaining(PROBLEM);
     }
 
     @Test

@@ -63,15 +63,23 @@ record PathIdCode(Service service, FlatValues flat, Function<Parameter, String> 
     /** In {@code POST /orders/{id}/items}, the body's {@code id} is that of an item. */
     private static boolean isIdOfBody(Parameter id, Method method, Declaration.RecordType body) {
         var collection = collectionOf(id, method);
+        var path = method.path().replaceAll("/(update|edit|save)$", "");
         boolean isUpdate =
-                method.verb() == Verb.PUT
+                !path.equals(method.path())
+                        || method.verb() == Verb.PUT
                         || method.verb() == Verb.PATCH
-                        || isIdOf(collection, body.name() + "Id");
+                        || isIdOf(collection, thingOf(body) + "Id");
         return isUpdate
-                && method.path().endsWith("{" + id.wireName() + "}")
+                && path.endsWith("{" + id.wireName() + "}")
                 && (id.name().equals("id")
-                        || id.name().equalsIgnoreCase(body.name() + "Id")
+                        || id.name().equalsIgnoreCase(thingOf(body) + "Id")
                         || isIdOf(collection, id.name()));
+    }
+
+    /** {@code User} for {@code UpdateUserRequest}. */
+    private static String thingOf(Declaration.RecordType body) {
+        return body.name()
+                .replaceAll("^(Update|Edit|Save)|(Update|Edit)?(Dto|DTO|Request|Form|Input)?$", "");
     }
 
     /** The segment before a variable. */

@@ -1,0 +1,140 @@
+package io.doudou.generator;
+
+import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.CaseTree;
+import com.sun.source.tree.IfTree;
+import com.sun.source.tree.ThrowTree;
+import com.sun.source.util.TreePath;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import javax.lang.model.element.ExecutableElement;
+import javax.lang.model.type.TypeKind;
+
+/** Reports an attempt that fails after it has undone a call with {@code @Once}. */
+final class FailuresAfterUndo {
+
+    private static final String UNDONE =
+            "this call may undo an earlier call with @Once, and the method then throws; a retry"
+                    + " would get the stored result of the earlier call, which has lost its"
+                    + " effect: give the service's caller a result instead of throwing";
+
+    private static final String FAILS_AFTER_UNDO =
+            "this throws on a result of %s, which may undo an earlier call with @Once; a retry"
+                + " would get the stored result of that call, which has lost its effect: give the"
+                + " service's caller a result instead of throwing";
+
+    private final FlowScanner scanner;
+    private final UndoneCalls undone;
+    private final Marks repeated;
+    private final Function<TreePath, Object> owners;
+
+    /** The methods that may return after they have undone a call. */
+    private final Marks undoing = new Marks();
+
+    /**
+     * @param repeated the code that each attempt runs again
+     * @param owners gives the method whose attempts repeat some code
+     */
+    FailuresAfterUndo(
+            FlowScanner scanner,
+            UndoneCalls undone,
+            Marks repeated,
+            Function<TreePath, Object> owners) {
+        this.scanner = scanner;
+        this.undone = undone;
+        this.repeated = repeated;
+        this.owners = owners;
+    }
+
+    void addThrow(TreePath statement) {
+        undone.before(statement, reportingUndo(statement));
+        conditionOf(statement).ifPresent(it -> checkCause(statement, it));
+    }
+
+    void addTry(TreePath statement) {
+        undone.inFinally(statement, reportingUndo(statement));
+    }
+
+    void addCall(TreePath call, ExecutableElement method) {
+        if (scanner.nameOf(call).equals("java.util.Optional.orElseThrow")) {
+            Paths.receiverOf(call).ifPresent(it -> checkCause(call, it));
+        } else if (endsWithThrow(method)) {
+            undone.before(call.getParentPath(), reportingUndo(call));
+        }
+    }
+
+    void addReturn(TreePath statement) {
+        if (owners.apply(statement) instanceof ExecutableElement owner
+                && !scanner.isSuppressed(statement)) {
+            undone.before(statement, _ -> undoing.mark(owner));
+            methodsBehind(statement).forEach(it -> undoing.link(it, owner));
+        }
+    }
+
+    void addOverride(ExecutableElement method, ExecutableElement overridden) {
+        undoing.link(method, overridden);
+    }
+
+    private Consumer<TreePath> reportingUndo(TreePath failure) {
+        var owner = owners.apply(failure);
+        var report = scanner.reportUnlessWaived(failure);
+        return undo -> repeated.whenMarked(owner, () -> report.accept(UNDONE, undo));
+    }
+
+    private void checkCause(TreePath failure, TreePath cause) {
+        var owner = owners.apply(failure);
+        var report = scanner.reportUnlessWaived(failure);
+        for (var method : methodsBehind(cause)) {
+            var problem = FAILS_AFTER_UNDO.formatted(method.getSimpleName());
+            undoing.whenMarked(
+                    method,
+                    () -> repeated.whenMarked(owner, () -> report.accept(problem, failure)));
+        }
+    }
+
+    private List<ExecutableElement> methodsBehind(TreePath code) {
+        return scanner.assignments().behind(code).stream()
+                .map(scanner.trees::getElement)
+                .flatMap(
+                        it ->
+                                it instanceof ExecutableElement method
+                                        ? Stream.of(method)
+                                        : Stream.empty())
+                .filter(scanner::isOfProgram)
+                .distinct()
+                .toList();
+    }
+
+    private boolean endsWithThrow(ExecutableElement method) {
+        var declaration = scanner.isOfThisClass(method) ? scanner.trees.getTree(method) : null;
+        return declaration != null
+                && declaration.getBody() != null
+                && method.getReturnType().getKind() == TypeKind.VOID
+                && declaration.getBody().getStatements().stream()
+                        .anyMatch(ThrowTree.class::isInstance);
+    }
+
+    /**
+     * The expression that decides whether a statement runs: of its branch, or of a guard before it.
+     */
+    private static Optional<TreePath> conditionOf(TreePath statement) {
+        var parent = statement.getParentPath();
+        var branch = parent.getLeaf() instanceof BlockTree ? parent.getParentPath() : parent;
+        if (branch.getLeaf() instanceof CaseTree) {
+            return Paths.childrenOf(branch.getParentPath()).stream().findFirst();
+        }
+        var choice =
+                branch.getLeaf() instanceof IfTree
+                        ? Optional.of(branch)
+                        : Paths.childrenOf(parent).stream()
+                                .takeWhile(it -> !it.getLeaf().equals(statement.getLeaf()))
+                                .reduce((_, last) -> last)
+                                .filter(it -> it.getLeaf() instanceof IfTree);
+        return choice.map(it -> new TreePath(it, ((IfTree) it.getLeaf()).getCondition()));
+    }
+}
