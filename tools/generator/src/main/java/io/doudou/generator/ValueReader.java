@@ -162,11 +162,11 @@ final class ValueReader {
                 && method.getParameters().contains(variable)) {
             return program.parameterOf(method, method.getParameters().indexOf(variable));
         }
-        var assignments = scanner.assignments();
-        return Value.anyOf(
-                List.of(
-                        anyOf(assignments.valuesOf(variable)),
-                        anyOf(assignments.contentsOf(variable))));
+        var assigned = anyOf(scanner.assignments().valuesOf(variable));
+        // The entries of a map often mean different things.
+        return variable.asType().toString().contains("Map<")
+                ? assigned
+                : Value.anyOf(List.of(assigned, anyOf(scanner.assignments().contentsOf(variable))));
     }
 
     private Value thisAt(TreePath code) {

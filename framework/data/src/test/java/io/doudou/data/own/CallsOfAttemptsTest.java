@@ -163,6 +163,8 @@ class CallsOfAttemptsTest {
                         "var n = new java.util.concurrent.atomic.AtomicLong(); "
                                 + charge("\"o\"", "n.incrementAndGet()"),
                         "waived();",
+                        "var m = new HashMap<String, String>(); m.put(\"trace\", newId()); "
+                                + charge("m.get(\"order\")", "1"),
                         KEYED.formatted("\"order-\" + Inbox.currentId()"),
                         "Helpers.text(Instant.now()); " + charge("Helpers.text(cents)", "cents"),
                         charge("Helpers.endless(\"o\")", "Helpers.Draft.create(cents).cents()"),
