@@ -23,11 +23,6 @@ final class FailuresAfterUndo {
                     + " would get the stored result of the earlier call, which has lost its"
                     + " effect: give the service's caller a result instead of throwing";
 
-    private static final String FAILS_AFTER_UNDO =
-            "this throws on a result of %s, which may undo an earlier call with @Once; a retry"
-                + " would get the stored result of that call, which has lost its effect: give the"
-                + " service's caller a result instead of throwing";
-
     private final FlowScanner scanner;
     private final UndoneCalls undone;
     private final Marks repeated;
@@ -90,7 +85,9 @@ final class FailuresAfterUndo {
         var owner = owners.apply(failure);
         var report = scanner.reportUnlessWaived(failure);
         for (var method : methodsBehind(cause)) {
-            var problem = FAILS_AFTER_UNDO.formatted(method.getSimpleName());
+            var problem =
+                    "this throws on a result of %s, which may undo an earlier call with @Once; a retry would get the stored result of that call, which has lost its effect: give the service's caller a result instead of throwing"
+                            .formatted(method.getSimpleName());
             undoing.whenMarked(
                     method,
                     () -> repeated.whenMarked(owner, () -> report.accept(problem, failure)));
