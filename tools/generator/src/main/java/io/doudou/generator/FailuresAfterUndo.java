@@ -2,7 +2,11 @@ package io.doudou.generator;
 
 import com.sun.source.tree.BlockTree;
 import com.sun.source.tree.CaseTree;
+import com.sun.source.tree.DefaultCaseLabelTree;
+import com.sun.source.tree.IdentifierTree;
 import com.sun.source.tree.IfTree;
+import com.sun.source.tree.LambdaExpressionTree;
+import com.sun.source.tree.MethodInvocationTree;
 import com.sun.source.tree.ThrowTree;
 import com.sun.source.util.TreePath;
 
@@ -48,7 +52,9 @@ final class FailuresAfterUndo {
 
     void addThrow(TreePath statement) {
         undone.before(statement, reportingUndo(statement));
-        conditionOf(statement).ifPresent(it -> checkCause(statement, it));
+        if (!isImpossibleCase(statement)) {
+            conditionOf(statement).ifPresent(it -> checkCause(statement, it));
+        }
     }
 
     void addTry(TreePath statement) {
@@ -57,7 +63,13 @@ final class FailuresAfterUndo {
 
     void addCall(TreePath call, ExecutableElement method) {
         if (scanner.nameOf(call).equals("java.util.Optional.orElseThrow")) {
-            Paths.receiverOf(call).ifPresent(it -> checkCause(call, it));
+            // Without an exception of its own, it mostly unwraps a variable that was tested.
+            Paths.receiverOf(call)
+                    .filter(
+                            it ->
+                                    !method.getParameters().isEmpty()
+                                            || !(it.getLeaf() instanceof IdentifierTree))
+                    .ifPresent(it -> checkCause(call, it));
         } else if (endsWithThrow(method)) {
             undone.before(call.getParentPath(), reportingUndo(call));
         }
@@ -95,7 +107,7 @@ final class FailuresAfterUndo {
     }
 
     private List<ExecutableElement> methodsBehind(TreePath code) {
-        return scanner.assignments().behind(code).stream()
+        return scanner.assignments().behind(code, this::isInputOfOtherWork).stream()
                 .map(scanner.trees::getElement)
                 .flatMap(
                         it ->
@@ -105,6 +117,26 @@ final class FailuresAfterUndo {
                 .filter(scanner::isOfProgram)
                 .distinct()
                 .toList();
+    }
+
+    /** The result of {@code orders.get(paid.id())} does not tell how the payment went. */
+    private boolean isInputOfOtherWork(TreePath code) {
+        var call = code.getParentPath();
+        return call.getLeaf() instanceof MethodInvocationTree invocation
+                && invocation.getArguments().contains(code.getLeaf())
+                && !(code.getLeaf() instanceof LambdaExpressionTree)
+                && !scanner.nameOf(call).startsWith("java.");
+    }
+
+    private static boolean isImpossibleCase(TreePath statement) {
+        return branchOf(statement).getLeaf() instanceof CaseTree branch
+                && branch.getLabels().stream().anyMatch(DefaultCaseLabelTree.class::isInstance)
+                && statement.getLeaf().toString().matches("(?s)throw new (Illegal|Assertion).*");
+    }
+
+    private static TreePath branchOf(TreePath statement) {
+        var parent = statement.getParentPath();
+        return parent.getLeaf() instanceof BlockTree ? parent.getParentPath() : parent;
     }
 
     private boolean endsWithThrow(ExecutableElement method) {
@@ -120,15 +152,14 @@ final class FailuresAfterUndo {
      * The expression that decides whether a statement runs: of its branch, or of a guard before it.
      */
     private static Optional<TreePath> conditionOf(TreePath statement) {
-        var parent = statement.getParentPath();
-        var branch = parent.getLeaf() instanceof BlockTree ? parent.getParentPath() : parent;
+        var branch = branchOf(statement);
         if (branch.getLeaf() instanceof CaseTree) {
             return Paths.childrenOf(branch.getParentPath()).stream().findFirst();
         }
         var choice =
                 branch.getLeaf() instanceof IfTree
                         ? Optional.of(branch)
-                        : Paths.childrenOf(parent).stream()
+                        : Paths.childrenOf(statement.getParentPath()).stream()
                                 .takeWhile(it -> !it.getLeaf().equals(statement.getLeaf()))
                                 .reduce((_, last) -> last)
                                 .filter(it -> it.getLeaf() instanceof IfTree);

@@ -131,7 +131,11 @@ final class RepeatedCalls extends FlowScanner {
             List.of(ofAttempts, ofRetries)
                     .forEach(it -> checkArguments(call, it, CHANGING_KEY, _ -> true));
             // A job's work may be that of a day, or of a row that it has committed.
-            checkArguments(call, ofJobs, CHANGING_KEY, it -> it.matches("the \\S*[rR]andom.*"));
+            checkArguments(
+                    call,
+                    ofJobs,
+                    CHANGING_KEY,
+                    it -> it.matches("the (\\S*[rR]andom|System\\.|Instant\\.).*"));
         } else if (isOfProgram(method)) {
             link(owner, method);
             program.addCall(method, values.readCall(call));

@@ -228,6 +228,11 @@ class CallsOfAttemptsTest {
                         CHARGE + "if (!reserve()) { bank.getBalance(); throw new Error(); }",
                         CHARGE + "if (!reserve()) { bank.charge(null); throw new Error(); }",
                         "if (!cashier.sell(true)) return; if (!reserve()) throw new Error();",
+                        "var sold = Helpers.sell(cashier); if (sold.isEmpty()) return;"
+                                + " sold.orElseThrow();",
+                        "orders.get(cashier.sell(true) ? 1L : 2L).orElseThrow(Error::new);",
+                        "switch (String.valueOf(cashier.sell(true))) { case \"true\", \"false\" ->"
+                                + " {} default -> throw new IllegalStateException(); }",
                         CHARGE + "try { reserve(); } finally { bank.refund(1); }",
                         "try { cashier.take(\"o\", 1); } catch (Fault declined) " + refund);
 
@@ -264,14 +269,13 @@ class CallsOfAttemptsTest {
     }
 
     @Test
-    void theKeyOfAJobMayHaveTheDateButNoRandomNumber() {
+    void theKeyOfAJobMayHaveTheDateButNoRandomNumberOrInstant() {
         var job = "io.doudou.job.Job.of(\"bill\", null, () -> { " + KEYED + " });";
-        var jobs = List.of(job.formatted("newId()"), job.formatted("\"rent-\" + YearMonth.now()"));
+        var keys = List.of("newId()", "\"rent-\" + Instant.now()", "\"rent-\" + YearMonth.now()");
 
-        assertThat(compile("0.8.0", "plain", jobs))
-                .singleElement()
-                .asString()
-                .contains("this key has the UUID.randomUUID()");
+        assertThat(compile("0.8.0", "plain", keys.stream().map(job::formatted).toList()))
+                .hasSize(2)
+                .allMatch(it -> it.matches(".* this key has the (UUID|Instant).*"));
     }
 
     private static String charge(String order, String cents) {

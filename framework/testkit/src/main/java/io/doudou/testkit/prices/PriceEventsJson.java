@@ -4,8 +4,10 @@ import io.doudou.codec.JsonCodec;
 import io.doudou.codec.JsonFields;
 import io.doudou.codec.JsonReader;
 import io.doudou.codec.JsonWriter;
-import javax.annotation.processing.Generated;
+
 import org.jspecify.annotations.NullUnmarked;
+
+import javax.annotation.processing.Generated;
 
 /** How the types of {@link PriceEvents} are read and written as JSON. */
 @Generated("io.doudou.generator")

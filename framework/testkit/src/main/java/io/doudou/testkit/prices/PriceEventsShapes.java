@@ -3,8 +3,10 @@ package io.doudou.testkit.prices;
 import io.doudou.codec.Cardinality;
 import io.doudou.codec.FieldKind;
 import io.doudou.codec.ServiceShapes;
-import javax.annotation.processing.Generated;
+
 import org.jspecify.annotations.NullUnmarked;
+
+import javax.annotation.processing.Generated;
 
 /** The message descriptors of {@link PriceEvents}, for encodings other than JSON. */
 @Generated("io.doudou.generator")

@@ -5,9 +5,12 @@ import io.doudou.broker.EventTypes;
 import io.doudou.broker.Listeners;
 import io.doudou.broker.Publisher;
 import io.doudou.codec.ServiceShapes;
-import java.util.function.Supplier;
-import javax.annotation.processing.Generated;
+
 import org.jspecify.annotations.NullUnmarked;
+
+import java.util.function.Supplier;
+
+import javax.annotation.processing.Generated;
 
 /** Publishes and receives the events of {@link PriceEvents}. */
 @Generated("io.doudou.generator")
