@@ -125,6 +125,8 @@ final class FailuresAfterUndo {
         return call.getLeaf() instanceof MethodInvocationTree invocation
                 && invocation.getArguments().contains(code.getLeaf())
                 && !(code.getLeaf() instanceof LambdaExpressionTree)
+                && scanner.trees.getElement(call) instanceof ExecutableElement method
+                && !scanner.isOfThisClass(method)
                 && !scanner.nameOf(call).startsWith("java.");
     }
 

@@ -59,6 +59,7 @@ class CallsOfAttemptsTest {
                 abstract long priceAt(Instant time);
                 private String newId() { return "o-" + UUID.randomUUID(); }
                 private void giveBack(long id) { bank.refund(id); }
+                private void require(boolean it) { if (!it) throw new Error(); }
                 private void fail() { throw new IllegalStateException(); }
                 final java.util.concurrent.atomic.AtomicLong numbers = null;
                 @SuppressWarnings("doudou") private void waived() { bank.charge(new Charge(newId(), 1)); if (!reserve()) { giveBack(1); fail(); } }
@@ -205,6 +206,7 @@ class CallsOfAttemptsTest {
                         "if (!cashier.sell(true)) throw new Error();",
                         "if (cents > 0) { if (cashier.sell(true)) return; throw new Error(); }",
                         "Helpers.sell(cashier).orElseThrow();",
+                        "require(cashier.sell(true));",
                         "switch (String.valueOf(cashier.sell(true))) { case \"true\" -> {} default"
                                 + " -> throw new Error(); }",
                         "var done = false; try { done = reserve(); } finally { if (!done)"
