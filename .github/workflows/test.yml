@@ -32,6 +32,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/maven
       - run: dev/test
       - run: dev/test thorough
       - if: failure()
@@ -55,6 +56,7 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/maven
       - run: dev/package --untested
       - uses: actions/upload-artifact@v5
         with:
@@ -105,13 +107,15 @@ jobs:
           distribution: temurin
           java-version: 25
           cache: maven
+      - uses: ./.github/actions/maven
       - uses: actions/setup-go@v6
         with:
-          go-version: stable
+          go-version: '1.27'
           cache-dependency-path: '**/go.sum'
       - uses: actions/setup-node@v5
         with:
-          node-version: 20
+          node-version: 26
+      - uses: actions/setup-python@v6
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none

@@ -1,7 +1,7 @@
 // The servers and tools of NSQ, and a program that measures its Go client.
 module doudou/nsq
 
-go 1.25.0
+go 1.27.0
 
 tool (
 	github.com/nsqio/nsq/apps/nsq_tail

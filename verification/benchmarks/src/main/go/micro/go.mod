@@ -1,6 +1,6 @@
 module doudou/benchmarks/micro
 
-go 1.26
+go 1.27.0
 
 require go-micro.dev/v5 v5.30.0
 

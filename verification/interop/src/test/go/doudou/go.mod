@@ -1,6 +1,6 @@
 module doudou/interop/doudou
 
-go 1.21
+go 1.27.0
 
 require github.com/unionj-cloud/memberlist v0.2.7
 

@@ -1,6 +1,6 @@
 module doudou/interop/micro
 
-go 1.26
+go 1.27.0
 
 tool go-micro.dev/v5/cmd/micro
 

@@ -3,7 +3,7 @@
 // library that panics when a program of today starts, and that nothing here uses.
 module doudou/interop/micro1
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/google/uuid v1.1.1

@@ -1,6 +1,6 @@
 module doudou/interop/micro5
 
-go 1.26
+go 1.27.0
 
 require (
 	github.com/go-zookeeper/zk v1.0.4

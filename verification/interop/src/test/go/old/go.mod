@@ -1,6 +1,6 @@
 module doudou/interop/old
 
-go 1.21
+go 1.27.0
 
 require github.com/hashicorp/memberlist v0.1.7
 

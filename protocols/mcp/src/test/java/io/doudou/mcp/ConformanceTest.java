@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 @Timeout(900)
 class ConformanceTest {
 
-    private static final RequiredTool SUITE = RequiredTool.conda("mcp-conformance");
+    private static final RequiredTool SUITE = new RequiredTool("mcp-conformance", "dev/tools");
 
     private static final List<String> IN_BOTH =
             List.of(

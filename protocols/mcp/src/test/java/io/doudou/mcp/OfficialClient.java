@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 /** The official SDK for TypeScript, which checks each result against the output schema. */
 public final class OfficialClient {
 
-    private static final RequiredTool NODE = RequiredTool.conda("mcp-node");
+    private static final RequiredTool NODE = new RequiredTool("mcp-node", "dev/tools");
 
     private static final String SCRIPT =
             """
