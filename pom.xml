@@ -118,10 +118,10 @@
     <kafka.version>4.4.0</kafka.version>
     <jooq.version>3.21.10</jooq.version>
     <jib.version>0.28.1</jib.version>
-    <jnats.version>2.26.4</jnats.version>
+    <jnats.version>2.27.0</jnats.version>
     <jackson.version>2.23.1</jackson.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <nimbus-jose-jwt.version>10.11.1</nimbus-jose-jwt.version>
+    <nimbus-jose-jwt.version>10.11.2</nimbus-jose-jwt.version>
     <jspecify.version>1.0.1</jspecify.version>
     <mariadb-driver.version>4.0.0</mariadb-driver.version>
     <mysql-driver.version>26.10.0</mysql-driver.version>
@@ -130,8 +130,7 @@
     <netty.version>4.2.22.Final</netty.version>
     <jakarta.validation.version>3.1.1</jakarta.validation.version>
     <javapoet.version>0.23.0</javapoet.version>
-    <!-- The line of Spring Boot: logback-classic 1.6 fails beside its logback-core 1.5. -->
-    <logback.version>1.5.38</logback.version>
+    <logback.version>1.6.10</logback.version>
     <log4j.version>2.26.1</log4j.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
@@ -153,8 +152,8 @@
     <sqlite.version>3.55.0.0</sqlite.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
 
-    <error-prone.version>2.50.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <error-prone.version>2.54.0</error-prone.version>
+    <nullaway.version>0.14.4</nullaway.version>
 
     <!--
       Test JVMs live for a minute at most, and take half of the processor time without the second stage of the JIT. Netty reads
@@ -621,6 +620,12 @@
         <artifactId>logback-classic</artifactId>
         <version>${logback.version}</version>
       </dependency>
+      <!-- Logback fails if its two jars are of different lines, as when Spring Boot's BOM chooses one. -->
+      <dependency>
+        <groupId>ch.qos.logback</groupId>
+        <artifactId>logback-core</artifactId>
+        <version>${logback.version}</version>
+      </dependency>
       <dependency>
         <groupId>org.apache.logging.log4j</groupId>
         <artifactId>log4j-core</artifactId>
@@ -860,7 +865,7 @@
         </plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <!-- Package-private is enough for tests because they share the class path. -->
             <useModulePath>false</useModulePath>
@@ -895,23 +900,42 @@
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.8.1</version>
+          <version>3.11.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
+      <plugin>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>3.8.0</version>
+        <inherited>false</inherited>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+            <configuration>
+              <rules>
+                <requireMavenVersion>
+                  <version>[3.10,)</version>
+                </requireMavenVersion>
+              </rules>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
         <version>3.3.0</version>
@@ -937,7 +961,7 @@
         <plugins>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.3.1</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <goals>

@@ -56,7 +56,7 @@ def libraries(modules):
     listed = "target/site-libraries.txt"
     subprocess.run(
         ["mvn", "-q", "-B", "-Punchecked", "-pl", ",".join(map(str, modules)), "-am", "-Dmaven.main.skip", "-Dmaven.test.skip"]
-        + ["-Dmaven.resources.skip", "compile", "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:build-classpath"]
+        + ["-Dmaven.resources.skip", "compile", "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath"]
         + ["-DexcludeGroupIds=io.doudou", "-DincludeScope=compile", "-Dmdep.regenerateFile", f"-Dmdep.outputFile={listed}"],
         check=True,
     )

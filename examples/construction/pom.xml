@@ -19,9 +19,9 @@
   <properties>
     <doudou.defaults>0.8.0</doudou.defaults>
     <avaje.inject.version>12.4</avaje.inject.version>
-    <micrometer.version>1.18.0</micrometer.version>
-    <micrometer.tracing.version>1.8.0</micrometer.tracing.version>
-    <spring.boot.version>4.2.0</spring.boot.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <micrometer.tracing.version>1.8.1</micrometer.tracing.version>
+    <spring.boot.version>4.2.1</spring.boot.version>
   </properties>
 
   <dependencies>

@@ -20,7 +20,7 @@
     <doudou.defaults>0.8.0</doudou.defaults>
     <doudou.main>shelf.Shelf</doudou.main>
     <lombok.version>1.18.48</lombok.version>
-    <mapstruct.version>1.6.3</mapstruct.version>
+    <mapstruct.version>1.7.0</mapstruct.version>
   </properties>
 
   <dependencies>

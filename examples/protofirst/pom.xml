@@ -51,19 +51,19 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>3.10.1</version>
+        <version>5.1.14</version>
         <configuration>
-          <protocVersion>4.37.1</protocVersion>
+          <protoc>4.37.1</protoc>
           <javaEnabled>false</javaEnabled>
-          <jvmMavenPlugins>
-            <jvmMavenPlugin>
+          <plugins>
+            <plugin kind="jvm-maven">
               <groupId>io.doudou</groupId>
               <artifactId>doudou-protoc</artifactId>
               <version>${doudou.version}</version>
               <mainClass>io.doudou.protoc.ProtocPlugin</mainClass>
               <options>defaults=${doudou.defaults}</options>
-            </jvmMavenPlugin>
-          </jvmMavenPlugins>
+            </plugin>
+          </plugins>
         </configuration>
         <executions>
           <execution>

@@ -16,11 +16,11 @@
   <description>Tables as records: a connection pool, transactions, and data access objects that the compiler writes.</description>
 
   <properties>
-    <data.hibernate.version>7.4.17.Final</data.hibernate.version>
-    <data.mybatis.version>3.5.19</data.mybatis.version>
-    <data.caffeine.version>3.2.0</data.caffeine.version>
-    <data.jdbi.version>3.55.0</data.jdbi.version>
-    <data.spring.version>7.0.8</data.spring.version>
+    <data.hibernate.version>7.4.18.Final</data.hibernate.version>
+    <data.mybatis.version>3.6.0</data.mybatis.version>
+    <data.caffeine.version>3.3.1</data.caffeine.version>
+    <data.jdbi.version>3.56.0</data.jdbi.version>
+    <data.spring.version>7.1.1</data.spring.version>
   </properties>
 
   <dependencies>

@@ -17,8 +17,8 @@
 
   <properties>
     <!-- Of the Spring program in the tests. -->
-    <consul.spring-cloud.version>5.0.2</consul.spring-cloud.version>
-    <consul.spring-boot.version>4.0.7</consul.spring-boot.version>
+    <consul.spring-cloud.version>5.1.1</consul.spring-cloud.version>
+    <consul.spring-boot.version>4.2.1</consul.spring-boot.version>
   </properties>
 
   <dependencyManagement>

@@ -17,8 +17,8 @@
 
   <properties>
     <!-- Of the server in the tests. -->
-    <eureka.server.version>5.0.2</eureka.server.version>
-    <eureka.spring-boot.version>4.0.7</eureka.spring-boot.version>
+    <eureka.server.version>5.1.1</eureka.server.version>
+    <eureka.spring-boot.version>4.2.1</eureka.spring-boot.version>
   </properties>
 
   <dependencyManagement>

@@ -24,6 +24,13 @@
       <groupId>io.nats</groupId>
       <artifactId>jnats</artifactId>
     </dependency>
+    <!-- Newer than the one that the client asks for. It signs with NKeys. -->
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcprov-lts8on</artifactId>
+      <version>2.73.14</version>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>

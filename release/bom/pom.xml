@@ -320,7 +320,7 @@
       <dependency>
         <groupId>io.nats</groupId>
         <artifactId>jnats</artifactId>
-        <version>2.26.4</version>
+        <version>2.27.0</version>
       </dependency>
       <dependency>
         <groupId>io.opentelemetry</groupId>
@@ -360,17 +360,17 @@
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-classic</artifactId>
-        <version>1.5.38</version>
+        <version>1.6.10</version>
       </dependency>
       <dependency>
         <groupId>ch.qos.logback</groupId>
         <artifactId>logback-core</artifactId>
-        <version>1.5.38</version>
+        <version>1.6.10</version>
       </dependency>
       <dependency>
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.1</version>
       </dependency>
       <dependency>
         <groupId>com.h2database</groupId>
@@ -385,7 +385,7 @@
       <dependency>
         <groupId>io.swagger.core.v3</groupId>
         <artifactId>swagger-annotations</artifactId>
-        <version>2.2.53</version>
+        <version>2.2.56</version>
       </dependency>
       <dependency>
         <groupId>org.apache.logging.log4j</groupId>
@@ -420,12 +420,12 @@
       <dependency>
         <groupId>org.mapstruct</groupId>
         <artifactId>mapstruct</artifactId>
-        <version>1.6.3</version>
+        <version>1.7.0</version>
       </dependency>
       <dependency>
         <groupId>org.mapstruct</groupId>
         <artifactId>mapstruct-processor</artifactId>
-        <version>1.6.3</version>
+        <version>1.7.0</version>
       </dependency>
       <dependency>
         <groupId>org.mariadb.jdbc</groupId>

@@ -18,9 +18,9 @@
   <properties>
     <!-- Each young collection copies a running compilation, so tests take less time with fewer of them. -->
     <argLine>-Xms700m -Xmn500m</argLine>
-    <generator.hibernate-validator.version>9.0.1.Final</generator.hibernate-validator.version>
-    <generator.spring-web.version>7.0.8</generator.spring-web.version>
-    <generator.spring-security-core.version>7.0.6</generator.spring-security-core.version>
+    <generator.hibernate-validator.version>9.2.0.Final</generator.hibernate-validator.version>
+    <generator.spring-web.version>7.1.1</generator.spring-web.version>
+    <generator.spring-security-core.version>7.2.1</generator.spring-security-core.version>
   </properties>
 
   <dependencies>

@@ -17,7 +17,7 @@
 
   <properties>
     <!-- Another major version cannot open the folders of this one: see docs/compatibility.md. -->
-    <postgres.version>18.6.0</postgres.version>
+    <postgres.version>18.7.0</postgres.version>
   </properties>
 
   <dependencies>
@@ -32,7 +32,7 @@
     <dependency>
       <groupId>org.tukaani</groupId>
       <artifactId>xz</artifactId>
-      <version>1.12</version>
+      <version>1.13</version>
     </dependency>
     <dependency>
       <groupId>org.postgresql</groupId>

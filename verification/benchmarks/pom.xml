@@ -20,9 +20,9 @@
     <doudou.defaults>0.8.0</doudou.defaults>
     <doudou.main>io.doudou.benchmarks.Main</doudou.main>
     <!-- Also of the library of Pub/Sub. -->
-    <grpc.version>1.83.0</grpc.version>
+    <grpc.version>1.85.1</grpc.version>
     <jmh.version>1.37</jmh.version>
-    <vertx.version>5.1.6</vertx.version>
+    <vertx.version>5.2.5</vertx.version>
   </properties>
 
   <dependencies>
@@ -208,9 +208,9 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>3.10.1</version>
+        <version>5.1.14</version>
         <configuration>
-          <protocVersion>4.33.2</protocVersion>
+          <protoc>4.33.2</protoc>
         </configuration>
         <executions>
           <execution>

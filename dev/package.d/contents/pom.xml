@@ -45,7 +45,7 @@
       <plugin>
         <groupId>org.cyclonedx</groupId>
         <artifactId>cyclonedx-maven-plugin</artifactId>
-        <version>2.9.1</version>
+        <version>2.9.3</version>
         <executions>
           <execution>
             <phase>validate</phase>
@@ -149,7 +149,7 @@
             <artifactItem>
               <groupId>org.cyclonedx</groupId>
               <artifactId>cyclonedx-core-java</artifactId>
-              <version>9.0.5</version>
+              <version>13.5.0</version>
               <destFileName>standard-texts.jar</destFileName>
             </artifactItem>
           </artifactItems>
@@ -159,8 +159,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>license-maven-plugin</artifactId>
-        <!-- Newer ones need a newer Maven than 3.8. -->
-        <version>2.7.1</version>
+        <version>2.11.1</version>
         <executions>
           <execution>
             <phase>validate</phase>

@@ -17,7 +17,7 @@
   <properties>
     <doudou.main>library.catalog.service.Catalog</doudou.main>
     <lombok.version>1.18.48</lombok.version>
-    <mapstruct.version>1.6.3</mapstruct.version>
+    <mapstruct.version>1.7.0</mapstruct.version>
   </properties>
 
   <dependencies>

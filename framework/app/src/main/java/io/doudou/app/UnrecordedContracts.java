@@ -42,7 +42,7 @@ final class UnrecordedContracts {
                             + " of the class path: "
                             + unreadable.getMessage());
         }
-        return warnings;
+        return Collections.unmodifiableList(warnings);
     }
 
     private static Optional<String> warning(URL file) throws IOException {

@@ -6,6 +6,7 @@ import io.doudou.call.RecordedStep;
 import io.doudou.codec.layout.Layout;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -144,7 +145,7 @@ final class MessageScopeHeaders {
                         names.add(name);
                     }
                 });
-        return names;
+        return Collections.unmodifiableList(names);
     }
 
     /** A value for {@link #METADATA} by which the doubtful headers are metadata too. */

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 import java.net.URLDecoder;
 import java.net.URLEncoder;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -76,7 +77,7 @@ public record Attribution(@Nullable Tenant tenant, String cause, @Nullable Boole
         var headers = new HashMap<String, String>();
         own.sentTenant().ifPresent(it -> headers.put(TENANT_HEADER, it.id()));
         actor.ifPresent(it -> headers.put(ACTOR_HEADER, URLEncoder.encode(it, UTF_8)));
-        return headers;
+        return Collections.unmodifiableMap(headers);
     }
 
     /** The tenant that calls and events get. */

@@ -179,14 +179,12 @@ final class ProducedSource<T> implements Source<T> {
     private record End<T>(@Nullable Throwable failure) implements Event<T> {
 
         @Nullable T orThrow() {
-            switch (failure) {
-                case null -> {
-                    return null;
-                }
+            return switch (failure) {
+                case null -> null;
                 case RuntimeException known -> throw known;
                 case Error error -> throw error;
                 case Throwable other -> throw new IllegalStateException(other.toString(), other);
-            }
+            };
         }
     }
 }

@@ -5,6 +5,7 @@ import io.doudou.api.Internal;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -39,7 +40,7 @@ public record RequiredColumns(String table, List<String> columns) {
                 missing.add("the column " + table + "." + column);
             }
         }
-        return missing;
+        return Collections.unmodifiableList(missing);
     }
 
     private boolean has(Connection connection, Dialect dialect, List<String> wanted)

@@ -7,6 +7,7 @@ import io.doudou.data.JsonTree.Members;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,7 +82,7 @@ record StoredJson(String path, JsonTree stored, JsonTree known) {
                             .orElseGet(() -> left.isEmpty() ? JsonTree.NULL : left.removeLast());
             pairs.add(new StoredJson(path + "[" + i + "]", match, some.get(i)));
         }
-        return pairs;
+        return Collections.unmodifiableList(pairs);
     }
 
     private static Optional<JsonTree> take(List<JsonTree> candidates, JsonTree known) {

@@ -10,6 +10,7 @@ import io.doudou.memory.Sizes;
 import org.jspecify.annotations.Nullable;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -95,6 +96,6 @@ public final class Arguments {
         Decoding.hold(Sizes.ofParameters(elements.size(), json.length));
         var texts = new ArrayList<String>();
         elements.forEach(element -> texts.add(JsonParts.text(element)));
-        return texts;
+        return Collections.unmodifiableList(texts);
     }
 }

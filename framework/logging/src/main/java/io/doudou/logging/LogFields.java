@@ -2,6 +2,7 @@ package io.doudou.logging;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -28,7 +29,7 @@ final class LogFields {
             }
             fields.put(LogText.of(field.getKey()), value(field.getValue()));
         }
-        return fields;
+        return Collections.unmodifiableMap(fields);
     }
 
     /** Keeps numbers and booleans; converts all other values to strings. */

@@ -5,13 +5,14 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
-import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerInterceptor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.client.RestTemplate;
+import org.springframework.web.client.RestClient;
 
 import java.net.http.HttpClient;
 
@@ -28,27 +29,30 @@ class SpringOrders {
     }
 
     @Bean
-    @LoadBalanced
-    RestTemplate http(SslBundles bundles) {
+    RestClient http(SslBundles bundles, LoadBalancerClient balancer) {
         var trusting =
                 HttpClient.newBuilder().sslContext(bundles.getBundle("shop").createSslContext());
-        return new RestTemplate(new JdkClientHttpRequestFactory(trusting.build()));
+        return RestClient.builder()
+                .requestFactory(new JdkClientHttpRequestFactory(trusting.build()))
+                .requestInterceptor(new LoadBalancerInterceptor(balancer))
+                .build();
     }
 
     @RestController
     static class Orders {
 
-        private final RestTemplate http;
+        private final RestClient http;
         private final DiscoveryClient discovery;
 
-        Orders(RestTemplate http, DiscoveryClient discovery) {
+        Orders(RestClient http, DiscoveryClient discovery) {
             this.http = http;
             this.discovery = discovery;
         }
 
         @GetMapping("/relayed")
         String relayed() {
-            return "Spring heard " + http.getForObject("http://usersvc/hello", String.class);
+            return "Spring heard "
+                    + http.get().uri("http://usersvc/hello").retrieve().body(String.class);
         }
 
         @GetMapping("/users")

@@ -22,6 +22,7 @@ import org.xbill.DNS.TextParseException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ExecutionException;
@@ -125,7 +126,7 @@ final class NameServers {
             full.add(joined(name, domain));
         }
         full.add(name.labels() > ndots ? 0 : full.size(), joined(name, Name.root));
-        return full;
+        return Collections.unmodifiableList(full);
     }
 
     private static Name name(String host) {

@@ -2,12 +2,13 @@ package io.doudou.eureka;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
-import org.springframework.cloud.client.loadbalancer.LoadBalanced;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerInterceptor;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
-import org.springframework.web.client.RestTemplate;
+import org.springframework.web.client.RestClient;
 
 /**
  * The service {@code orders} as a user of Spring Cloud writes it. It calls {@code usersvc} by its
@@ -22,17 +23,18 @@ class SpringOrders {
     }
 
     @Bean
-    @LoadBalanced
-    RestTemplate http() {
-        return new RestTemplate();
+    RestClient http(LoadBalancerClient balancer) {
+        return RestClient.builder()
+                .requestInterceptor(new LoadBalancerInterceptor(balancer))
+                .build();
     }
 
     @RestController
     static class Orders {
 
-        private final RestTemplate http;
+        private final RestClient http;
 
-        Orders(RestTemplate http) {
+        Orders(RestClient http) {
             this.http = http;
         }
 
@@ -43,7 +45,8 @@ class SpringOrders {
 
         @GetMapping("/relayed")
         String relayed() {
-            return "Spring heard " + http.getForObject("http://usersvc/hello", String.class);
+            return "Spring heard "
+                    + http.get().uri("http://usersvc/hello").retrieve().body(String.class);
         }
     }
 }

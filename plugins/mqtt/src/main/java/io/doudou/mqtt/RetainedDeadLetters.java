@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -231,7 +232,7 @@ final class RetainedDeadLetters implements DeadLetterStore {
         for (int digit = 0; digit < DIGITS; digit++) {
             all.addAll(topics(retained, parent + "/" + Integer.toHexString(digit), levels - 1));
         }
-        return all;
+        return Collections.unmodifiableList(all);
     }
 
     /**

@@ -4,6 +4,7 @@ import io.doudou.codec.tree.Json;
 
 import java.net.URI;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -192,7 +193,7 @@ final class Node {
         for (var each : value.elements()) {
             nodes.add(child(String.valueOf(nodes.size()), each));
         }
-        return nodes;
+        return Collections.unmodifiableList(nodes);
     }
 
     /** This node, or the target of its {@code $ref}. */

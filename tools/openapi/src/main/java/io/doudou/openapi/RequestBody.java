@@ -137,7 +137,7 @@ final class RequestBody {
                 omissions.add(content.at(each.name()), "is refused with a 415: JSON is taken here");
             }
         }
-        return others;
+        return Collections.unmodifiableList(others);
     }
 
     private void addJson(Node body, Media media, boolean isRequired, List<String> others) {

@@ -3,6 +3,7 @@ package io.doudou.openapi;
 import io.doudou.codec.tree.Json;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -372,7 +373,7 @@ final class Schema {
         }
         var merged = new ArrayList<Node>();
         collect(new HashSet<>(), merged);
-        return merged;
+        return Collections.unmodifiableList(merged);
     }
 
     private void collect(Set<String> seen, List<Node> merged) {

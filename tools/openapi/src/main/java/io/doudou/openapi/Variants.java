@@ -5,6 +5,7 @@ import io.doudou.openapi.Operations.Operation;
 import io.doudou.openapi.Variant.Choice;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -93,7 +94,7 @@ final class Variants {
                                 ? strings(operation, main, content)
                                 : List.of(new Choice(Optional.of(main), "", "")));
         all.addAll(others);
-        return all;
+        return Collections.unmodifiableList(all);
     }
 
     /** Spring describes a raw body as a JSON string, and would hand the quotes to its method. */

@@ -8,6 +8,7 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UnknownFieldSet;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -219,6 +220,6 @@ record HttpRule(
             fields.add(field);
             message = isMessage(field) && !field.isRepeated() ? field.getMessageType() : null;
         }
-        return fields;
+        return Collections.unmodifiableList(fields);
     }
 }

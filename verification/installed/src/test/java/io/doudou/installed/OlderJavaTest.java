@@ -40,7 +40,7 @@ class OlderJavaTest {
                 "-q",
                 "generate-sources",
                 "org.apache.maven.plugins:maven-compiler-plugin:3.16.0:compile",
-                "org.apache.maven.plugins:maven-dependency-plugin:3.8.1:copy-dependencies");
+                "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:copy-dependencies");
 
         int port = FreePort.find();
         var command = new ArrayList<>(List.of("env", "-C", shop.toString(), "GDD_PORT=" + port));

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,7 +127,7 @@ public final class MessageAssembly {
             }
             path.add(field);
         }
-        return path;
+        return Collections.unmodifiableList(path);
     }
 
     private static @Nullable FieldShape field(MessageShape message, String name) {

@@ -5,6 +5,7 @@ import static java.util.stream.Collectors.joining;
 import io.doudou.data.Dialect;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -94,7 +95,7 @@ final class Ddl {
                 all.add(commentOnColumn(table.name(), column.definition()));
             }
         }
-        return all;
+        return Collections.unmodifiableList(all);
     }
 
     String commentOnTable(String table, String comment) {

@@ -13,6 +13,7 @@ import io.doudou.http.wire.ScopeHeaders;
 import io.doudou.option.Settings;
 import io.doudou.protocol.CallMetadata;
 
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -142,7 +143,7 @@ record ClientHeaders(AddressRanges trusted, Set<String> proxyBaggage, Warnings w
                     peer,
                     ForwardingOptions.PROXY_BAGGAGE.key());
         }
-        return members;
+        return Collections.unmodifiableMap(members);
     }
 
     /** A proxy replaces the usual spelling, but passes on any other that its client has sent. */

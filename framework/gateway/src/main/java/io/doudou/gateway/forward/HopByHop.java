@@ -5,6 +5,7 @@ import io.doudou.http.FieldList;
 import io.doudou.http.text.HeaderNames;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /** The headers that describe one connection, and are not passed on (RFC 9110, 7.6.1). */
@@ -66,6 +67,6 @@ final class HopByHop {
                 members.add(member.strip());
             }
         }
-        return members;
+        return Collections.unmodifiableList(members);
     }
 }

@@ -9,6 +9,7 @@ import io.doudou.http.text.HeaderNames;
 import io.doudou.protocol.Head;
 
 import java.net.URL;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +89,7 @@ record PrefixLinks(String inner, String outer, String target) {
                 }
             }
         }
-        return changes;
+        return Collections.unmodifiableMap(changes);
     }
 
     /** The path {@code /} stays: it covers the prefix, and {@code __Host-} cookies need it. */

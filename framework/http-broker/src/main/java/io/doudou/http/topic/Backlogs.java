@@ -17,6 +17,7 @@ import java.lang.System.Logger.Level;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -123,7 +124,7 @@ public final class Backlogs implements AutoCloseable {
                 kept.add(name);
             }
         }
-        return kept;
+        return Collections.unmodifiableSet(kept);
     }
 
     private void remember(String topic, Set<String> queues) {

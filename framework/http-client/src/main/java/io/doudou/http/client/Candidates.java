@@ -5,6 +5,7 @@ import io.doudou.selector.Selector;
 
 import org.jspecify.annotations.Nullable;
 
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +72,6 @@ record Candidates(
         }
         var more = new HashSet<>(ids);
         more.add(node.id());
-        return more;
+        return Collections.unmodifiableSet(more);
     }
 }

@@ -43,16 +43,14 @@ public final class GzipInput extends InputStream {
     @Override
     public int read(byte[] into, int from, int length) throws IOException {
         Objects.checkFromIndexSize(from, length, into.length);
-        while (length > 0) {
-            var count =
+        int count = 0;
+        while (count == 0 && length > 0) {
+            count =
                     framed < frame.length
                             ? frame(into, from, length)
                             : deflated(into, from, length);
-            if (count != 0) {
-                return count;
-            }
         }
-        return 0;
+        return count;
     }
 
     @Override

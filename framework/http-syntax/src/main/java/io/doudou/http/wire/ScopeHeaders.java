@@ -11,6 +11,7 @@ import io.doudou.http.text.Percent;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -108,7 +109,7 @@ public final class ScopeHeaders {
                 readMember(member, metadata);
             }
         }
-        return metadata;
+        return Collections.unmodifiableMap(metadata);
     }
 
     private static void readMember(String member, Map<String, String> metadata) {

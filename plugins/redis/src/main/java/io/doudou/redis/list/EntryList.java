@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -274,7 +275,7 @@ public final class EntryList {
             }
         }
         remove(ended);
-        return ended;
+        return Collections.unmodifiableList(ended);
     }
 
     /**

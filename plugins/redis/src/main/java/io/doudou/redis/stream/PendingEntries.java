@@ -9,6 +9,7 @@ import io.doudou.redis.wire.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -74,7 +75,7 @@ public final class PendingEntries {
                                 : StreamMessage.of(entry, crashes));
             }
         }
-        return claimed;
+        return Collections.unmodifiableList(claimed);
     }
 
     /** Counts a crash for an entry in advance; acknowledging or handing it over undoes that. */

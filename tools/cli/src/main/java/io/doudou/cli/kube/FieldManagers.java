@@ -3,6 +3,7 @@ package io.doudou.cli.kube;
 import io.doudou.codec.tree.Json;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -127,7 +128,7 @@ final class FieldManagers {
                                 "f:" + field));
             }
         }
-        return paths;
+        return Collections.unmodifiableList(paths);
     }
 
     private static String key(Json container) {

@@ -39,9 +39,8 @@ record MavenCommand(Shell shell, Consumer<String> warnings) {
                     Failure.TOOL_MISSING,
                     wrapped.isPresent()
                             ? "the project's " + WRAPPER + " fails, and `mvn` is not on the PATH"
-                            : "Maven is needed and `mvn` is not on the PATH; install Maven 3.8 or"
-                                    + " newer (Debian: apt install maven, macOS: brew install"
-                                    + " maven)",
+                            : "Maven is needed and `mvn` is not on the PATH; install Maven 3.10 or"
+                                    + " newer (sdk install maven, or brew install maven)",
                     wrapped.map(Outcome::lines).orElse(List.of()));
         }
     }

@@ -22,9 +22,9 @@ public record ProtoProject(Path file, String doudouVersion) {
                   <plugin>
                     <groupId>io.github.ascopes</groupId>
                     <artifactId>protobuf-maven-plugin</artifactId>
-                    <version>3.10.1</version>
+                    <version>5.1.14</version>
                     <configuration>
-                      <protocVersion>4.37.1</protocVersion>
+                      <protoc>4.37.1</protoc>
                       <javaEnabled>false</javaEnabled>
                       <cleanOutputDirectories>true</cleanOutputDirectories>
                       <ignoreProjectDependencies>true</ignoreProjectDependencies>
@@ -35,15 +35,15 @@ public record ProtoProject(Path file, String doudouVersion) {
                           <version>2.81.0</version>
                         </importDependency>
                       </importDependencies>
-                      <jvmMavenPlugins>
-                        <jvmMavenPlugin>
+                      <plugins>
+                        <plugin kind="jvm-maven">
                           <groupId>io.doudou</groupId>
                           <artifactId>doudou-protoc</artifactId>
                           <version>${doudou.version}</version>
                           <mainClass>io.doudou.protoc.ProtocPlugin</mainClass>
                           <options>defaults=${doudou.defaults},imports=generate</options>
-                        </jvmMavenPlugin>
-                      </jvmMavenPlugins>
+                        </plugin>
+                      </plugins>
                     </configuration>
                     <executions>
                       <execution>

@@ -3,6 +3,7 @@ package io.doudou.generator.read;
 import io.doudou.generator.model.Limit;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -137,7 +138,7 @@ record ConstraintUse(
                 parts.add(new ConstraintUse(part.type, overridden(part, index), path));
             }
         }
-        return parts;
+        return Collections.unmodifiableList(parts);
     }
 
     private Map<String, AnnotationValue> overridden(ConstraintUse part, long index) {

@@ -8,6 +8,7 @@ import io.doudou.generator.model.Type;
 import io.doudou.generator.model.TypeUse;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -62,7 +63,7 @@ final class QueryRecord {
                             : List.<Parameter>of();
             parameters.add(parameter(component, name, parts, omitsZeros, site));
         }
-        return parameters;
+        return Collections.unmodifiableList(parameters);
     }
 
     private static Parameter parameter(
